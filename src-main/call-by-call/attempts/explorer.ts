@@ -143,8 +143,11 @@ export class Explorer {
         return unrest === null || (until === 'quiet' && this.lasting.has(keyOf(unrest)))
       }
       const tried = await observer.try(request, { ...order, until, views, ...(footprint && { isAtRest }) })
-      const hasSettled = tried.sent.watchedMs >= this.section.settleMs && tried.sent.isQuiet
-      if (hasSettled && faults.length > 0) this.lasting.add(keyOf(unrestOf(tried.sent)))
+      const { watchedMs, isQuiet, views: asked = [] } = tried.sent
+      if (faults.length === 0 || watchedMs < this.section.settleMs || !isQuiet) return tried
+      // The stores are waited for first, and then each reading request in turn.
+      for (let count = 0; count <= asked.length; count++)
+        this.lasting.add(keyOf(unrestOf({ ...tried.sent, views: asked.slice(0, count) })))
       return tried
     }
     const { sent: first, faults: tried } = await watch({ faults, role: varied === undefined ? 'first' : 'varied' }, [])

@@ -113,14 +113,16 @@ export class Observer {
     const { views, isAtRest } = order
     if (views === undefined) return { sent, faults }
     // Their calls and their own writes are no part of the try.
-    const [beganMs, reference] = [performance.now(), referenceOf(request)]
-    for (;;) {
-      const watchedMs = Math.round(sent.watchedMs + performance.now() - beganMs)
-      const viewed = { ...sent, views: await views.changes(reference) }
-      if (watchedMs >= settledMs) return { sent: { ...viewed, watchedMs }, faults }
-      if (!isAtRest || isAtRest(viewed) || this.halt.reason) return { sent: viewed, faults }
+    const beganMs = performance.now()
+    let { watchedMs } = sent
+    const changes = await views.changes(referenceOf(request), async (soFar) => {
+      if (!isAtRest || isAtRest({ ...sent, views: soFar }) || this.halt.reason) return false
+      watchedMs = Math.round(sent.watchedMs + performance.now() - beganMs)
+      if (watchedMs >= settledMs) return false
       await this.halt.orAfter(VIEW_EVERY_MS)
-    }
+      return true
+    })
+    return { sent: { ...sent, views: changes, watchedMs }, faults }
   }
 
   private async aside(name: string, send: Sendable['send']): Promise<void> {

@@ -46,29 +46,38 @@ export class Views {
     }
   }
 
-  /** Returns all changes since `begin`, for each request whose answers could be read. */
-  async changes(reference: Reference): Promise<ViewChange[]> {
+  /**
+   * Returns all changes since `begin`, for each request whose answers could be read. Each is asked until it is final
+   * before the next one is sent, which might refresh its cache.
+   *
+   * @param asksAgain resolves when it is time for that, or with false
+   */
+  async changes(reference: Reference, asksAgain: (soFar: ViewChange[]) => Promise<boolean>): Promise<ViewChange[]> {
     const changes: ViewChange[] = []
     const fresh = await this.hold(this.names.filter((name) => !this.earlier.has(name)))
-    for (const { view, shown: before } of [
-      ...this.earlier.values(),
-      ...fresh.map((one) => ({ view: one, shown: new Map() })),
-    ]) {
-      const after = before && (await this.read(view))
-      if (!after) continue
-      const request = view.name
-      const isNew = !this.earlier.has(request)
-      const cells = [...after]
-        .filter(([place]) => !this.restless.get(request)?.has(place))
-        .slice(0, PLACES_MAX)
-        .flatMap(([column, value]) =>
-          describeChange({ column, row: '' }, [before.get(column) ?? null, value], reference),
-        )
-        .filter(({ from, to, sort }) => sort !== 'time' && (from ?? 0) !== (to ?? 0))
-        .map((cell) => ({ ...cell, isMerged: true as const }))
-      changes.push({ request, cells, ...(isNew && { isNew }) })
+    for (const view of [...Array.from(this.earlier.values(), (one) => one.view), ...fresh]) {
+      let change: ViewChange | null
+      do change = await this.changeIn(view, reference)
+      while (change && (await asksAgain([...changes, change])))
+      if (change) changes.push(change)
     }
     return changes
+  }
+
+  private async changeIn(view: HeldView, reference: Reference): Promise<ViewChange | null> {
+    const { name: request } = view
+    const earlier = this.earlier.get(request)
+    const after = earlier?.shown === null ? null : await this.read(view)
+    if (after === null) return null
+    const cells = [...after]
+      .filter(([place]) => !this.restless.get(request)?.has(place))
+      .slice(0, PLACES_MAX)
+      .flatMap(([column, value]) =>
+        describeChange({ column, row: '' }, [earlier?.shown?.get(column) ?? null, value], reference),
+      )
+      .filter(({ from, to, sort }) => sort !== 'time' && (from ?? 0) !== (to ?? 0))
+      .map((cell) => ({ ...cell, isMerged: true as const }))
+    return { request, cells, ...(!earlier && { isNew: true }) }
   }
 
   private async hold(names: readonly string[]): Promise<HeldView[]> {

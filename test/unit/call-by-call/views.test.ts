@@ -25,7 +25,7 @@ async function viewed(...answers: (object | string | number)[]) {
   }
   const views = new Views(request, ['page'], { learnViews: async () => undefined, view }, new Map())
   await views.begin(answers.length > 2)
-  return { views: await views.changes({ sent: new Set([TITLE]), nowMs: Date.now() }) }
+  return { views: await views.changes({ sent: new Set([TITLE]), nowMs: Date.now() }, async () => false) }
 }
 
 const placesIn = ({ views }: Awaited<ReturnType<typeof viewed>>) => views[0]?.cells.map(({ column }) => column)
@@ -45,6 +45,18 @@ describe('a reading request', () => {
       '(sent title)',
       '(Location)',
     ])
+  })
+
+  it('is asked until it is final before another one can refresh its cache', async () => {
+    const asked: string[] = []
+    const view = async ({ name }: { name: string }) => {
+      asked.push(name)
+      return { answer: { outcome: 'ok' as const, status: 200, tookMs: 1 }, text: '', json: undefined }
+    }
+    const request = { fields: [], viewOf: (name: string) => ({ name }) } as unknown as HeldRequest
+    const views = new Views(request, ['page', 'stats'], { learnViews: async () => undefined, view }, new Map())
+    await views.changes({ sent: new Set(), nowMs: Date.now() }, async () => asked.length < 3)
+    expect(asked).toEqual(['page', 'page', 'page', 'stats'])
   })
 
   it('leaves out what also changes without a write', async () => {
