@@ -9,7 +9,7 @@ import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
 import { callsApplication, isInTransaction, isProminent, nameKey, wasAccepted, wasCommitted } from './calls'
 import { effectKey } from './columns'
 import type { Footprint } from './footprint'
-import type { Suspicion } from './outcome'
+import type { Suspicion } from './suspicion'
 
 /** What the records say about the origin of a suspicion. */
 export interface SuspicionOrigin {

@@ -7,7 +7,7 @@ import { traitsOf } from '@shared/protocols/protocols'
 import { ownCalls } from './background'
 import { briefName, nameKey, wasAccepted } from './calls'
 import { type Footprint, leftOver } from './footprint'
-import type { Suspicion } from './outcome'
+import type { Suspicion } from './suspicion'
 
 const say = message.footprints.doubts
 

@@ -3,22 +3,16 @@ import { calleeOf } from '@shared/call-by-call/settings'
 import type { EffectDifference } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
 import { namesFor } from '@shared/protocols/call-name'
-import type { FindingKind } from '@shared/vocabulary/call-by-call'
 import type { Intended } from '@shared/workload/intended'
 import { briefName, wasAccepted } from './calls'
 import { effectsOf, nameOf } from './effects'
 import type { Footprint } from './footprint'
-
-interface Shown {
-  kind: FindingKind
-  isByRepeat: boolean
-  faults: readonly { call: string }[]
-}
+import type { Suspicion } from './suspicion'
 
 /** Returns the entries whose keys all apply, apart from `effect`. */
 export function applyingEntries(
   entries: readonly Intended[],
-  { kind, isByRepeat, faults }: Shown,
+  { kind, isByRepeat, faults }: Suspicion,
   sent: Try,
 ): Intended[] {
   if (entries.length === 0) return []

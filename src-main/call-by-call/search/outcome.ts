@@ -22,8 +22,9 @@ import { type Certainty, extentOf, isReadable, isSuccess } from './extent'
 import type { Footprint } from './footprint'
 import { isNewView } from './incidental'
 import { applyingEntries, covers } from './intended'
-import { type Question, questionAbout } from './questions'
+import { questionAbout } from './questions'
 import { lackingIn } from './shapes'
+import type { Suspicion } from './suspicion'
 
 const HARMLESS = ['fine', 'failed_cleanly', 'failed_but_done', 'completed_by_repeat'] as const
 export type Harmless = (typeof HARMLESS)[number]
@@ -32,26 +33,6 @@ export type Outcome = { kind: Harmless | 'not_hit' | 'unknown' } | Suspicion
 
 /** What the description says about a request. */
 type Declared = Pick<WorkloadRequest, 'intended' | 'isIdempotent'>
-
-/** A finding that is not confirmed yet. */
-export interface Suspicion {
-  kind: FindingKind
-  certainty: Certainty
-  /** the faults that hit their calls */
-  faults: FaultOnCall[]
-  /** true if the difference shows only when the user has sent the request again */
-  isByRepeat: boolean
-  /** the effects that it is about: those that are doubled, lost, or left by half */
-  subjects: EffectDifference[]
-  /** all effects whose count is not that of the footprint */
-  differences: EffectDifference[]
-  /** the paths that have no value in a successful answer */
-  lacking: string[]
-  /** present if only the user can say whether it is a bug, and hasn't */
-  question?: Question
-  /** the description's reason, if it declares this as intended */
-  intended?: string
-}
 
 /** These ask the user to come back later, so they blame nobody. */
 const TRY_LATER = [408, 423, 424, 425, 429, 499]

@@ -1,6 +1,6 @@
 /** Decides which suspicions only the user can judge, and with which entry under `intended` the user answers. */
 import { calleeOf } from '@shared/call-by-call/settings'
-import type { Effect, EffectQuestion } from '@shared/call-by-call/effects'
+import type { Effect } from '@shared/call-by-call/effects'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import { briefName, callsApplication } from './calls'
@@ -9,15 +9,8 @@ import { unusualChanges } from './doubts'
 import { nameOf } from './effects'
 import { isDispensable } from './extent'
 import type { Footprint } from './footprint'
-import type { Suspicion } from './outcome'
 import { pathsOf } from './shapes'
-
-export interface Question {
-  doubt: Doubt
-  /** the name of the effect or the call in question */
-  about: string
-  entry: EffectQuestion['entry']
-}
+import type { Question, Suspicion } from './suspicion'
 
 /** Returns null if it is a bug whatever the application means to do. */
 export function questionAbout(suspicion: Suspicion, sent: Try, footprint: Footprint): Question | null {

@@ -11,9 +11,8 @@ import type { Footprint } from './footprint'
 import { FOUND, mentionedField } from './columns'
 import { nameOf } from './effects'
 import { extentOf, isReadable } from './extent'
-import type { Suspicion } from './outcome'
-import type { Question } from './questions'
 import { compareTries } from './repeats'
+import type { Question, Suspicion } from './suspicion'
 import { type Confirmed, watchedMsOf } from './trial'
 
 const say = message.footprints

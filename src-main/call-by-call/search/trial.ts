@@ -10,7 +10,8 @@ import { type SuspicionOrigin, causeOf, resultKey } from './causes'
 import type { Footprint } from './footprint'
 import { effectKey } from './columns'
 import { extentOf } from './extent'
-import { type Harmless, isSuspicion, isUsual, type Outcome, type Suspicion } from './outcome'
+import { type Harmless, isSuspicion, isUsual, type Outcome } from './outcome'
+import type { Suspicion } from './suspicion'
 
 export type Trial = { faults: FaultOnCall[]; attempts: RequestAttempt[] } & Conclusion
 
