@@ -34,7 +34,7 @@ export function sumUp(readings: readonly Committed[], reference: Reference): Dat
   }
   const unseen = readings.flatMap((reading) => reading.unseen)
   return {
-    changes,
+    changes: changes.sort((a, b) => a.store.localeCompare(b.store) || a.table.localeCompare(b.table)),
     unseen: [...new Map(unseen.map((one) => [`${one.store} ${one.table} ${one.extent}`, one])).values()],
     stores: readings.at(-1)!.stores,
     ...(Object.keys(commits).length > 0 && { commits }),

@@ -1,5 +1,6 @@
 /** Runs that go call by call, on a small service with PostgreSQL whose bugs are known (`test/services/notes`). */
 import { delimiter, join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { RequestAttempt } from '@shared/run/records/attempt'
 import type { Report } from '@shared/run/report'
@@ -165,7 +166,8 @@ describe.skipIf(!hasPostgresql)('a run that ends early does not hold', () => {
     async (signal, end) => {
       const going = start({ requests: ['add', 'rank'] })
       await until('its cluster starts', () => sandbox.byEntry('notes.mjs').length > 0, RUN_MS)
-      const isConfirming = ({ faults, until: watch }: RequestAttempt) => faults.length > 0 && watch === 'settled'
+      const isConfirming = (attempt: RequestAttempt, index: number, all: RequestAttempt[]): boolean =>
+        attempt.faults.length > 0 && isDeepStrictEqual(attempt.faults, all[index - 2]?.faults)
       await until('it confirms a finding', () => attemptsOf().some(isConfirming), RUN_MS)
       going.child.kill(signal)
       await going.ended

@@ -17,7 +17,7 @@ afterAll(() => sandbox.close())
 async function search(mended: boolean) {
   const { stdout, stderr } = await sandbox.run(
     ...['calls', inRoot('test', 'services', 'wallet', 'wallet.yaml'), '--only', 'pay,rename,vote', '--trust', '--json'],
-    ...['--set', `mended=${mended}`, '--set', 'callByCall.settle=300ms', '--allow-concurrent'],
+    ...['--set', `mended=${mended}`, '--set', 'callByCall.settle=300ms'],
   )
   expect(stdout, stderr).toContain('"effects"')
   return (JSON.parse(stdout) as Report).effects!

@@ -6,13 +6,12 @@ import { delimiter, join } from 'node:path'
 import pg from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { FaultValues } from '@shared/plan/plan'
-import type { Try } from '@shared/run/records/attempt'
+import type { SeenCall } from '@shared/run/records/attempt'
 import type { Speaks } from '@shared/protocols/protocols'
 import { CallNames } from '../../../src-main/call-by-call/attempts/call-names'
 import { seenCalls } from '../../../src-main/call-by-call/attempts/seen-calls'
 import { backgroundOf } from '../../../src-main/call-by-call/search/background'
-import { effectsOf } from '../../../src-main/call-by-call/search/effects'
-import { footprintOf } from '../../../src-main/call-by-call/search/footprint'
+import { wasCommitted } from '../../../src-main/call-by-call/search/calls'
 import { postgresqlFolders } from '../../../src-main/setup/environment.mjs'
 import { findOnPath } from '../../../src-main/setup/run.mjs'
 import { certificateFor } from '../../certificate'
@@ -154,7 +153,7 @@ describe.skipIf(['initdb', 'psql', 'pgbench'].some((name) => !programOf(name)))(
       const debiting = where === 'on the same connection' ? db : await client()
       const background = backgroundOf([])
       /** Makes one transaction for each of these ends. Resolves with the record of that, and with the real debits. */
-      async function send(...ends: string[]): Promise<[Try, number]> {
+      async function send(...ends: string[]): Promise<[SeenCall[], number]> {
         const before = (await rows())[0]!
         for (const end of ends) {
           await db.query('BEGIN')
@@ -164,19 +163,11 @@ describe.skipIf(['initdb', 'psql', 'pgbench'].some((name) => !programOf(name)))(
         await order({ type: 'waiting' })
         const watched = { calls: calls.splice(0), open: [], hits: [], lastTrafficNs: null, isTruncated: false }
         const view = { sentNs: 0, nowNs: 0, names: new CallNames(String), background, wasStarting: () => false }
-        const sent: Try = {
-          calls: seenCalls(watched, view),
-          changes: [{ store: 'pay', table: 'orders', gained: 0, lost: 0, changed: 1 }],
-          answer: { outcome: 'ok', tookMs: 1 },
-          ...{ unseen: [], stores: ['pay'], watchedMs: 1, isQuiet: true },
-        }
-        return [sent, before - (await rows())[0]!]
+        return [seenCalls(watched, view), before - (await rows())[0]!]
       }
       await direct.query('INSERT INTO orders VALUES (100)')
-      const [usual] = await send('COMMIT')
-      const { inTransactions } = footprintOf([usual], 'quiet', { background, ofReads: new Set() })
       const [repeated, debits] = await send('ROLLBACK', 'COMMIT')
-      const counted = effectsOf([repeated], inTransactions).find(({ kind }) => kind === 'increments')?.count
+      const counted = repeated.filter((call) => call.kind === 'write' && wasCommitted(call, repeated)).length
       expect({ debits, counted }).toEqual({ debits: times, counted: times })
     },
   )
