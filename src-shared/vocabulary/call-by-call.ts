@@ -14,3 +14,6 @@ export type FindingKind = (typeof FINDING_KINDS)[number]
  */
 export type Doubt =
   'counter' | 'varies' | 'time' | 'history' | 'calls' | 'expiring' | 'read' | 'content' | 'fallback' | 'undone'
+
+/** An effect has happened `twice`, is left `alone` after an error, or is `missing`. What should be removed is `kept`. */
+export type Fate = 'twice' | 'alone' | 'missing' | 'kept'

@@ -49,10 +49,9 @@ try {
   rmSync(dir, { recursive: true, force: true })
 }
 
-function kindOf({ kind, faults, until, first, again, crashed, recovery }) {
+function kindOf({ kind, faults, first, again, crashed, recovery }) {
   if (kind === 'idle') return 'idle system'
   if (faults.length === 0) return 'learning and controls'
-  if (until === 'settled') return 'confirming'
   if (faults.some(({ killed }) => killed) || crashed.length > 0 || recovery?.restarted.length > 0)
     return 'fault with a restart'
   const hasWaited = [first, again].some((sent) => sent && sent.watchedMs >= TIMER_MS)

@@ -1,7 +1,7 @@
 /** Finds out how a write changes what the system's own reading requests show, by sending them before and after it. */
 import type { ViewChange } from '@shared/run/records/attempt'
 import type { HeldRequest, HeldView, ViewAnswer } from '../../load/named/sender'
-import { FOUND, mentionsOf } from '../search/columns'
+import { FOUND, mentionsOf, REFUSED } from '../search/columns'
 import { describeChange, flatten, type Reference } from './cells'
 
 /** A shorter value, such as 1 or "de", also stands in an answer by chance. */
@@ -9,6 +9,7 @@ const MENTION_CHARS_MIN = 4
 const PLACES_MAX = 200
 const LOCATION = '(Location)'
 const NOT_FOUND = [404, 410]
+const NOT_ALLOWED = [401, 403]
 
 /** By place, such as `balance` or `items[]`; null = the answer says nothing about the data. */
 type Shown = Map<string, string | null> | null
@@ -67,7 +68,7 @@ export class Views {
   private async changeIn(view: HeldView, reference: Reference): Promise<ViewChange | null> {
     const { name: request } = view
     const earlier = this.earlier.get(request)
-    const after = earlier?.shown === null ? null : await this.read(view)
+    const after = earlier && (earlier.shown?.has(REFUSED) ?? true) ? null : await this.read(view)
     if (after === null) return null
     const cells = [...after]
       .filter(([place]) => !this.restless.get(request)?.has(place))
@@ -93,6 +94,7 @@ export class Views {
 
   private placesIn({ answer: { outcome, status = 0 }, text, json, location = '' }: ViewAnswer): Shown {
     if (NOT_FOUND.includes(status)) return new Map([[FOUND, '0']])
+    if (NOT_ALLOWED.includes(status)) return new Map([[REFUSED, '1']])
     if (outcome !== 'ok' && (status < 200 || status >= 300)) return null
     const places: Shown = new Map([[FOUND, '1']])
     for (const { name, value } of this.request.fields)

@@ -8,6 +8,8 @@ import type { Observation, Try } from '@shared/run/records/attempt'
 
 /** Besides the paths of its JSON, an answer has these places: whether it is no 404, and how often it has a sent value. */
 export const FOUND = '(found)'
+/** An answer with 401 or 403 has only this place. It is the effect of a logout, and otherwise shows nothing. */
+export const REFUSED = '(refused)'
 export const mentionsOf = (field: string): string => `(sent ${field})`
 export const mentionedField = (place: string): string | undefined => /^\(sent (.*)\)$/s.exec(place)?.[1]
 

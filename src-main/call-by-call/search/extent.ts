@@ -2,7 +2,17 @@
 import type { Effect, EffectDifference } from '@shared/call-by-call/effects'
 import type { SeenAnswer, Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
-import { type Cell, cellsByPlace, type Column, effectKey, isFlag, precise, stepOf, timesChanged } from './columns'
+import {
+  type Cell,
+  cellsByPlace,
+  type Column,
+  effectKey,
+  isFlag,
+  precise,
+  REFUSED,
+  stepOf,
+  timesChanged,
+} from './columns'
 import { callEffects, canDouble, countIn, effectsOf, netCount } from './effects'
 import type { Footprint } from './footprint'
 import { expires } from './incidental'
@@ -94,9 +104,12 @@ export function withoutUnsteady(footprint: Footprint, controls: readonly Try[]):
   }
 }
 
-/** False for a place in the answer of a reading request that could not be asked. */
-const isShown = ({ kind, at }: Effect, { views = [] }: Try): boolean =>
-  kind !== 'shown' || views.some(({ request }) => request === at)
+/** False for a place in the answer of a reading request that could not be asked, or was refused. */
+export const isShown = ({ kind, at, name }: Effect, { views = [] }: Try): boolean =>
+  kind !== 'shown' ||
+  views.some(
+    ({ request, cells }) => request === at && (name === REFUSED || !cells.some((one) => one.column === REFUSED)),
+  )
 
 /** Reading requests are named only if nothing else shows the difference, and each with one place. */
 function preferringStores(effects: readonly EffectDifference[]): EffectDifference[] {

@@ -35,8 +35,7 @@ export function findingsOf({ requests }: Survey): (EffectFinding | EffectQuestio
   )
   const counts = new Map<string, number>()
   const findings = [...Map.groupBy(bugs, (bug, index) => sharedKey(bug) ?? index).values()].map(([bug, ...others]) => {
-    const { suspicion } = bug!.results[0]!
-    const { kind, question } = suspicion
+    const { kind, question } = bug!.results[0]!.suspicion
     const name = [bug!.request.name, ...(question ? [slugOf(question.about).slice(0, SLUG_CHARS_MAX)] : []), kind].join(
       '-',
     )
@@ -44,7 +43,7 @@ export function findingsOf({ requests }: Survey): (EffectFinding | EffectQuestio
     counts.set(name, count)
     const alsoIn = others.map(({ request }) => request.name)
     const finding = findingOf(count > 1 ? `${name}-${count}` : name, bug!, alsoIn)
-    return question ? { ...finding, question: askingOf(suspicion, question), entry: question.entry } : finding
+    return question ? { ...finding, question: askingOf(finding.request, question), entry: question.entry } : finding
   })
   return findings.sort((a, b) => FINDING_KINDS.indexOf(a.kind) - FINDING_KINDS.indexOf(b.kind))
 }

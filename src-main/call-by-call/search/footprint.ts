@@ -124,7 +124,9 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
   const shown = steady.filter((effect) => effect.kind === 'shown' && isTelling(effect, sample))
   const views = [...new Set(shown.map(({ at }) => at))].slice(0, VIEWS_MAX)
   const effects = [
-    ...steady.filter((effect) => effect.kind !== 'shown' && isEvidence(effect, steady, writes)),
+    ...steady.filter(
+      (effect) => effect.kind !== 'shown' && !isEntry(effect, scale) && isEvidence(effect, steady, writes),
+    ),
     ...shown.filter(({ at }) => views.includes(at)),
   ]
   const touched = cellsOf([example]).flatMap(({ sort, place }) => (sort === 'time' ? { ...place, count: 1 } : []))
@@ -146,6 +148,12 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
     ],
     content: paths[0]!.filter((path) => paths.every((others) => others.includes(path))),
   }
+}
+
+/** Whether a number is only the content of a new entry, such as an id in a set. The added row stands for it. */
+function isEntry(effect: Effect, { columns }: Scale): boolean {
+  const column = columns.get(effectKey(effect))
+  return column !== undefined && column.isNew && column.hidesRepeats
 }
 
 const distinct = (effects: readonly Effect[]): Effect[] => [

@@ -8,7 +8,7 @@ import type { Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import type { Background } from './background'
 import { nameKey } from './calls'
-import { type Column, effectKey, FOUND, mentionedField } from './columns'
+import { type Column, effectKey, FOUND, mentionedField, REFUSED } from './columns'
 import type { Scale } from './effects'
 import { createsSomething } from './repeats'
 
@@ -88,7 +88,7 @@ export function isTelling({ at, name }: Effect, { example, columns }: Sample): b
     .map((cell) => cell.column)
   const isTally = name.endsWith('[]') || mentionedField(name) !== undefined
   if (!isNew) return !isTally || fresh.length === 0 || fresh.includes(name)
-  return name === FOUND || column?.steps != null || column?.value !== undefined
+  return name !== REFUSED && (name === FOUND || column?.steps != null || column?.value !== undefined)
 }
 
 export const expires = ({ at, name }: Effect, { changes }: Try): boolean =>

@@ -10,8 +10,9 @@ import type { BlindSpotKind } from '@shared/vocabulary/runs'
 import { briefName, callsApplication } from './calls'
 import { effectKey } from './columns'
 import { isRowUpdate, nameOf } from './effects'
+import { isShown } from './extent'
 import type { Footprint } from './footprint'
-import type { Incidental } from './incidental'
+import { type Incidental, isNewView } from './incidental'
 import { isHarmless, isMisleading } from './outcome'
 import { conditionsOf } from './sentences'
 import type { RequestSurvey, Survey } from './survey'
@@ -106,9 +107,8 @@ function failedViews({ name, footprint, trials }: RequestSurvey): Text[] {
   const failed = trials.flatMap(({ state, attempts }) => {
     const { first } = attempts.at(-1)!
     if (!first || !isHarmless(state)) return []
-    const due = footprint!.example.views?.filter(({ isNew }) => !isNew || first.answer.outcome === 'ok') ?? []
-    const views = due.map(({ request }) => request).filter((view) => footprint!.views.includes(view))
-    const lacking = views.filter((view) => !first.views?.some(({ request }) => request === view))
+    const isDue = ({ at }: Effect): boolean => first.answer.outcome === 'ok' || !isNewView(at, footprint!.example)
+    const lacking = footprint!.effects.filter((one) => !isShown(one, first) && isDue(one)).map(({ at }) => at)
     return lacking.length > 0 ? [lacking] : []
   })
   return failed.length > 0 ? [say.viewFailed(name, failed.length, [...new Set(failed.flat())])] : []

@@ -18,7 +18,7 @@ import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attemp
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import type { FindingKind } from '@shared/vocabulary/call-by-call'
 import { effectKey } from './columns'
-import { type Certainty, extentOf, isReadable, isSuccess } from './extent'
+import { type Certainty, extentOf, isReadable, isShown, isSuccess } from './extent'
 import type { Footprint } from './footprint'
 import { isNewView } from './incidental'
 import { applyingEntries, covers } from './intended'
@@ -82,7 +82,7 @@ export const isUsual = (sent: Try | null, footprint: Footprint): boolean =>
 
 function compare(attempt: RequestAttempt, footprint: Footprint, isIdempotent: boolean, certainty: Certainty): Outcome {
   const { first, again, faults: tried } = attempt
-  const { answer, isQuiet, views = [] } = first!
+  const { answer, isQuiet } = first!
   if (!isReadable(first!, footprint)) return { kind: 'unknown' }
   const faults = tried.filter(({ isHit }) => isHit).map(({ isHit: _isHit, killed: _killed, ...fault }) => fault)
   const once = extentOf([first!], footprint, certainty)
@@ -106,7 +106,8 @@ function compare(attempt: RequestAttempt, footprint: Footprint, isIdempotent: bo
       lacking.length > 0 && once.missing.every(({ kind, at }) => kind === 'shown' && isNewView(at, first!))
     if (once.missing.length > 0 && !isUnfindable) return suspect('lost', once.missing)
     // Only a reading request shows what a service has forgotten.
-    if (faults.some(({ fault }) => fault === 'restart-callee') && views.length === 0) return { kind: 'unknown' }
+    const isViewed = footprint.effects.some((effect) => effect.kind === 'shown' && isShown(effect, first!))
+    if (faults.some(({ fault }) => fault === 'restart-callee') && !isViewed) return { kind: 'unknown' }
     return lacking.length > 0 ? { ...suspect('wrong-answer', []), differences: [], lacking } : { kind: 'fine' }
   }
 

@@ -23,18 +23,26 @@ export function questionAbout(suspicion: Suspicion, sent: Try, footprint: Footpr
     const doubt =
       doubtOf(effect) ?? (effect.kind === 'calls' ? 'calls' : effect.kind === 'shown' ? 'content' : 'counter')
     const about = nameOf(effect)
-    return { doubt, about, entry: { ...(!isDispensable(doubt) && { finding: kind }), effect: about } }
+    if (effect.count < effect.expected)
+      return { doubt, about, fate: effect.kind === 'removed' ? 'kept' : 'missing', entry: { effect: about } }
+    // If more of it is harmless, it may still matter that it is missing.
+    return {
+      doubt,
+      about,
+      fate: effect.count > effect.expected ? 'twice' : 'alone',
+      entry: { finding: kind, effect: about },
+    }
   }
   const broken = sent.calls.findLast(({ hitBy }) => hitBy !== undefined)
   if (broken && lacking.length > 0 && isFallback(broken, sent, footprint)) {
     const about = briefName(broken.call)
-    return { doubt: 'fallback', about, entry: { finding: kind, call: about } }
+    return { doubt: 'fallback', about, fate: 'missing', entry: { finding: kind, call: about } }
   }
   const undoing =
     kind === 'half-done' && unusualChanges(sent, footprint).find((call) => mayUndo(call, subjects, sent, footprint))
   if (!undoing) return null
   const about = briefName(undoing.call)
-  return { doubt: 'undone', about, entry: { finding: kind, undoneBy: about } }
+  return { doubt: 'undone', about, fate: 'alone', entry: { finding: kind, undoneBy: about } }
 }
 
 /**

@@ -8,11 +8,11 @@ import { hasFoundWork } from './background'
 import { briefName, callsApplication, hasKeys, nameKey } from './calls'
 import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
-import { FOUND, mentionedField } from './columns'
+import { FOUND, mentionedField, REFUSED } from './columns'
 import { nameOf } from './effects'
 import { extentOf, isReadable } from './extent'
 import { compareTries } from './repeats'
-import type { Question, Suspicion } from './suspicion'
+import type { Question } from './suspicion'
 import { type Confirmed, watchedMsOf } from './trial'
 
 const say = message.footprints
@@ -50,8 +50,8 @@ export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footp
   }
 }
 
-export const askingOf = ({ kind }: Suspicion, { doubt, about }: Question): Text =>
-  say.questions[doubt](about, kind === 'done-twice')
+export const askingOf = (request: string, { doubt, about, fate }: Question): Text =>
+  say.questions[doubt](about, fate, request)
 
 /** `of`: the first write of the transaction that the call begins or ends */
 type NamedFault = FaultOnCall & { of?: string }
@@ -192,6 +192,7 @@ function effectClauses(effects: readonly EffectDifference[], example: Try, befor
 
 function shownClause({ at, name, count, expected, values }: EffectDifference): Text {
   if (name === FOUND) return say.effects.found(at, count > 0)
+  if (name === REFUSED) return say.effects.refused(at, count > 0)
   const field = mentionedField(name)
   if (field !== undefined) return say.effects.mentioned(at, field, count)
   return say.effects.shown(at, name, count, expected, values ?? null)

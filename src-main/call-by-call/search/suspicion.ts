@@ -1,7 +1,7 @@
 /** What one attempt may have shown. `outcome.ts` raises a suspicion, and `trial.ts` confirms it. */
 import type { EffectDifference, EffectQuestion } from '@shared/call-by-call/effects'
 import type { FaultOnCall } from '@shared/call-by-call/settings'
-import type { Doubt, FindingKind } from '@shared/vocabulary/call-by-call'
+import type { Doubt, Fate, FindingKind } from '@shared/vocabulary/call-by-call'
 import type { Certainty } from './extent'
 
 /** A finding that is not confirmed yet. */
@@ -28,5 +28,7 @@ export interface Question {
   doubt: Doubt
   /** the name of the effect or the call in question */
   about: string
+  /** what has happened to that effect */
+  fate: Fate
   entry: EffectQuestion['entry']
 }

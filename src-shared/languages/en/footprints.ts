@@ -1,5 +1,5 @@
 /** The findings of a run that goes call by call, and what it could not see. */
-import type { Doubt, FindingKind } from '../../vocabulary/call-by-call'
+import type { Doubt, Fate, FindingKind } from '../../vocabulary/call-by-call'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
@@ -29,6 +29,17 @@ function changed(place: string, count: number, expected: number, values: Values)
   const went = `${place} went from ${from} to ${to}`
   if (usual !== undefined && usual !== to) return `${went}, and goes to ${usual} without the fault`
   return often ? `${went} and has changed${often}` : went
+}
+
+/** @param happens such as "goes up" */
+function matters(effect: string, fate: Fate, request: string, happens: string): string {
+  const what = {
+    twice: `${effect} ${happens} twice for one ${request}`,
+    alone: `${effect} ${happens} although ${request} fails`,
+    missing: `${request} doesn’t make its change to ${effect}`,
+    kept: `${request} doesn’t delete its entry in ${effect}`,
+  }[fate]
+  return `Does it matter if ${what}?`
 }
 
 export const footprints = {
@@ -70,6 +81,7 @@ export const footprints = {
       const adjective = { added: 'new', removed: 'deleted', updated: 'updated' }[kind]
       const [one, many] = isRedis ? ['entry', 'entries'] : ['row', 'rows']
       const has = store === null ? '' : `${store} has `
+      if (count === 0 && kind === 'removed') return `${has}the ${one} in ${table} that should be gone`
       if (count === 0) return `${has}no ${adjective} ${one} in ${table}`
       const rows = plural(count, `${adjective} ${one}`, `${adjective} ${many}`)
       return `${has}${rows} in ${table}${count === expected ? '' : ` instead of ${expected}`}`
@@ -85,6 +97,7 @@ export const footprints = {
         ? `the answer to ${request} does not show the change${place && ` in ${place}`}`
         : changed(`${place && `${place} in `}the answer to ${request}`, count, expected, values),
     found: (request: string, isChanged: boolean) => `${request} ${isChanged ? 'shows' : 'does not show'} the change`,
+    refused: (request: string, isRefused: boolean) => `${request} is ${isRefused ? 'refused' : 'still allowed'}`,
     mentioned: (request: string, field: string, count: number) =>
       `the answer to ${request} ${count === 0 ? 'does not show' : 'shows'} the ${field} that was sent${count > 1 ? ` ${times(count)}` : ''}`,
     more: (count: number) => `likewise for ${plural(count, 'other effect')}`,
@@ -122,27 +135,27 @@ export const footprints = {
     lacking: (answer: string, paths: readonly string[]) =>
       `The user got ${answer}, but the answer has no value in ${listed(paths.map((path) => path || 'its body'))}. Without the fault, each answer had one.`,
   },
-  /** @param isTwice it has happened twice. Otherwise it was left alone after an error, or is missing */
   questions: {
-    counter: (column: string, isTwice: boolean) =>
-      `Does it matter if ${column} goes up ${isTwice ? 'twice' : 'although the request fails'}? For a revision it doesn’t, and for a count that is billed or shown it does.`,
-    varies: (column: string, isTwice: boolean) =>
-      `Does it matter if ${column} changes ${isTwice ? 'twice' : 'although the request fails'}? It changes in another way each time, as interest does, and a random version too.`,
-    time: (column: string, _isTwice: boolean) =>
-      `Does it matter if ${column} is set although the request fails? For the time of the last change it doesn’t, and for that of a payment it does.`,
-    history: (table: string, isTwice: boolean) =>
-      `Does it matter if ${table} gets ${isTwice ? 'a second row' : 'a row although the request fails'}? For a history of edits it doesn’t, and for a ledger it does.`,
-    calls: (call: string, isTwice: boolean) =>
-      `Does it matter if ${call} arrives ${isTwice ? 'twice' : 'although the request fails'}? Its answers don’t show whether it acts, as a mail does, or stores nothing, as a preview does.`,
-    expiring: (keys: string, _isTwice: boolean) =>
-      `Does it matter if ${keys} differs? Its keys expire, as those of a cache do, and those of a session or a reservation too.`,
-    read: (effect: string, _isTwice: boolean) =>
-      `Does it matter if ${effect} differs? The request is meant to read, and writes this on the side.`,
-    content: (place: string, _isTwice: boolean) =>
-      `Does it matter if ${place} differs? No store shows that, only this reading request.`,
-    fallback: (call: string, _isTwice: boolean) =>
-      `Is it on purpose that the answer leaves out a part if ${call} fails?`,
-    undone: (call: string, _isTwice: boolean) => `Does ${call} make up for what the failed request has left?`,
+    counter: (column: string, fate: Fate, request: string) =>
+      `${matters(column, fate, request, 'goes up')} For a revision it doesn’t, and for a count that is billed or shown it does.`,
+    varies: (column: string, fate: Fate, request: string) =>
+      `${matters(column, fate, request, 'changes')} For a random version it doesn’t, and for interest it does.`,
+    time: (column: string, fate: Fate, request: string) =>
+      `${matters(column, fate, request, 'is set')} For the time of the last change it doesn’t, and for that of a payment it does.`,
+    history: (table: string, fate: Fate, request: string) =>
+      `${matters(table, fate, request, 'gets its row')} For a history of edits it doesn’t, and for a ledger it does.`,
+    calls: (call: string, fate: Fate, request: string) =>
+      `${matters(call, fate, request, 'arrives')} For a preview it doesn’t, and for a mail it does. The answers don’t show which it is.`,
+    expiring: (keys: string, fate: Fate, request: string) =>
+      `${matters(keys, fate, request, 'is written')} These keys expire. For a cache or a rate limit it doesn’t matter, and for a session or a reservation it may.`,
+    read: (effect: string, fate: Fate, request: string) =>
+      `${matters(effect, fate, request, 'is written')} For a log of visits it doesn’t, and for anything that is billed it does.`,
+    content: (place: string, fate: Fate, request: string) =>
+      `${matters(place, fate, request, 'changes')} No store shows that, only this reading request.`,
+    fallback: (call: string, _fate: Fate, request: string) =>
+      `Is it on purpose that the answer to ${request} leaves out a part if ${call} fails?`,
+    undone: (call: string, _fate: Fate, request: string) =>
+      `Does ${call} make up for what ${request} leaves when it fails?`,
   } satisfies Record<Doubt, unknown>,
   /** Each says why a finding is only a risk. */
   doubts: {
@@ -168,7 +181,7 @@ export const footprints = {
     acknowledge: (worker: string) =>
       `Keep a job in the queue until ${worker} has finished it, and deliver it again if that takes too long.`,
     outbox: (service: string) =>
-      `Let ${service} keep a record of the pending work, such as a row in an outbox, and retry until it is done. Each step must then be safe to repeat.`,
+      `Let ${service} keep a record of the pending work, such as a row in an outbox, and retry until it is done. Each step must then be safe to repeat. Or let the request fail when this step does. If it may be dropped, declare that as intended.`,
     transaction: (store: string) => `Make the changes in ${store} in one transaction.`,
     resume: 'Undo the first steps when a later one fails, or record the pending work and retry until it is done.',
     durable: (service: string) => `Let ${service} store the change before it confirms it, and not only in its memory.`,

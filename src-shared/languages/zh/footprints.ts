@@ -1,4 +1,5 @@
 /** The findings of a run that goes call by call, and what it could not see. */
+import type { Fate } from '../../vocabulary/call-by-call'
 import type * as en from '../en/footprints'
 import { listed } from './grammar'
 import { duration } from './numbers'
@@ -18,6 +19,16 @@ function changed(place: string, count: number, expected: number, values: en.Valu
   const went = `${place} 从 ${from} 变为 ${to}`
   if (usual !== undefined && usual !== to) return `${went}，而没有故障时会变为 ${usual}`
   return often ? `${went}，${often}` : went
+}
+
+function matters(effect: string, fate: Fate, request: string, happens: string): string {
+  const what = {
+    twice: `一次 ${request} 使 ${effect} ${happens}两次`,
+    alone: `${request} 失败了，${effect} 却仍然${happens}`,
+    missing: `${request} 没有修改 ${effect}`,
+    kept: `${request} 没有删除 ${effect} 中的条目`,
+  }[fate]
+  return `${what}，有影响吗？`
 }
 
 export const footprints: typeof en.footprints = {
@@ -58,6 +69,7 @@ export const footprints: typeof en.footprints = {
         ? `${request} 的响应没有反映${place ? ` ${place} 的` : '这次'}变化`
         : changed(`${request} 的响应${place && `中的 ${place}`}`, count, expected, values),
     found: (request, isChanged) => `${request} ${isChanged ? '反映了' : '没有反映'}这次变化`,
+    refused: (request, isRefused) => `${request} ${isRefused ? '被拒绝' : '仍被允许'}`,
     mentioned: (request, field, count) =>
       `${request} 的响应中${count === 0 ? '没有' : '有'}所发送的 ${field}${count > 1 ? `，出现了 ${count} 次` : ''}`,
     more: (count) => `另有 ${count} 项效果也是如此`,
@@ -89,20 +101,24 @@ export const footprints: typeof en.footprints = {
       `用户得到${answer}，但这些位置没有内容：${listed(paths.map((path) => path || '响应体'))}。没有故障时，每个响应在这些位置都有值。`,
   },
   questions: {
-    counter: (column, isTwice) =>
-      `${column} ${isTwice ? '增加两次' : '在请求失败时仍然增加'}有影响吗？如果是修订号就没有，如果是用于计费或展示的计数就有。`,
-    varies: (column, isTwice) =>
-      `${column} ${isTwice ? '变化两次' : '在请求失败时仍然变化'}有影响吗？它每次的变化都不同，利息如此，随机版本号也如此。`,
-    time: (column) => `${column} 在请求失败时仍被设置有影响吗？如果是最后修改时间就没有，如果是付款时间就有。`,
-    history: (table, isTwice) =>
-      `${table} ${isTwice ? '多出一行' : '在请求失败时仍新增一行'}有影响吗？如果是编辑历史就没有，如果是账本就有。`,
-    calls: (call, isTwice) =>
-      `${call} ${isTwice ? '到达两次' : '在请求失败时仍然到达'}有影响吗？从响应看不出它是像发邮件那样有实际效果，还是像预览那样什么都不保存。`,
-    expiring: (keys) => `${keys} 出现偏差有影响吗？这些键会过期，缓存如此，会话和预订也如此。`,
-    read: (effect) => `${effect} 出现偏差有影响吗？这个请求本意是读取，却顺带写入了它。`,
-    content: (place) => `${place} 出现偏差有影响吗？存储中看不出这一点，只有这个读请求能显示。`,
-    fallback: (call) => `${call} 失败时响应省略一部分内容，这是有意的吗？`,
-    undone: (call) => `${call} 是否弥补了失败的请求留下的效果？`,
+    counter: (column, fate, request) =>
+      `${matters(column, fate, request, '增加')}如果是修订号就没有，如果是用于计费或展示的计数就有。`,
+    varies: (column, fate, request) =>
+      `${matters(column, fate, request, '变化')}如果是随机版本号就没有，如果是利息就有。`,
+    time: (column, fate, request) =>
+      `${matters(column, fate, request, '被设置')}如果是最后修改时间就没有，如果是付款时间就有。`,
+    history: (table, fate, request) =>
+      `${matters(table, fate, request, '新增记录')}如果是编辑历史就没有，如果是账本就有。`,
+    calls: (call, fate, request) =>
+      `${matters(call, fate, request, '到达')}如果是预览就没有，如果是发邮件就有。从响应看不出是哪一种。`,
+    expiring: (keys, fate, request) =>
+      `${matters(keys, fate, request, '被写入')}这些键会过期。如果是缓存或限流就没有影响，如果是会话或预订就可能有。`,
+    read: (effect, fate, request) =>
+      `${matters(effect, fate, request, '被写入')}如果是访问日志就没有，如果涉及计费就有。`,
+    content: (place, fate, request) =>
+      `${matters(place, fate, request, '变化')}存储中看不出这一点，只有这个读请求能显示。`,
+    fallback: (call, _fate, request) => `${call} 失败时，${request} 的响应省略一部分内容，这是有意的吗？`,
+    undone: (call, _fate, request) => `${call} 是否弥补了 ${request} 失败时留下的效果？`,
   },
   doubts: {
     onlyCalls: (services) => `Faultline 只看到这些调用到达了 ${listed(services)}，看不到它们在那里做了什么。`,
@@ -121,7 +137,7 @@ export const footprints: typeof en.footprints = {
     keyWithWork: '只在工作完成的同时才把请求标记为已完成，这样重试才能补上缺失的部分。',
     acknowledge: (worker) => `在 ${worker} 处理完之前把任务留在队列里，超时后重新投递。`,
     outbox: (service) =>
-      `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。此时每一步都必须可以安全地重复。`,
+      `让 ${service} 把待办的工作记录下来（例如写入发件箱表），并一直重试到完成为止。此时每一步都必须可以安全地重复。或者在这一步失败时让请求也失败。如果它可以丢弃，请在 intended 中声明。`,
     transaction: (store) => `把对 ${store} 的这些修改放进同一个事务。`,
     resume: '后面的步骤失败时撤销前面的步骤，或者把待办的工作记录下来，并一直重试到完成为止。',
     durable: (service) => `让 ${service} 先把修改持久保存再确认，不要只放在内存里。`,

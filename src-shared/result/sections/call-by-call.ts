@@ -60,7 +60,9 @@ export function findingList({ effects }: Report): Block | null {
 }
 
 /** Returns how much of the search was done: the verdict is only about the faults that hit. */
-export function searchFigures({ requests, faults_hit, attempts, took_ms }: Effects): Figure[] {
+export function searchFigures(effects: Effects): Figure[] {
+  const { requests, faults_hit, attempts, took_ms } = effects
+  const declared: Figure = { name: say.intended.title, quantity: 'count', value: effects.intended.length, note: '' }
   const words = say.figures
   const sum = (of: (request: RequestEffects) => number): number => requests.reduce((all, one) => all + of(one), 0)
   const [missed, left] = [sum(({ faults }) => faults.not_hit), sum(({ not_tried }) => not_tried)]
@@ -68,6 +70,7 @@ export function searchFigures({ requests, faults_hit, attempts, took_ms }: Effec
     { name: words.hit, quantity: 'count', value: faults_hit, note: words.hitNote(attempts, duration(took_ms)) },
     { name: say.tried.columns.notHit, quantity: 'count', value: missed, note: missed > 0 ? words.notHitNote : '' },
     { name: say.tried.columns.notTried, quantity: 'count', value: left, note: left > 0 ? words.notTriedNote : '' },
+    ...(effects.intended.length > 0 ? [declared] : []),
   ]
 }
 

@@ -103,6 +103,14 @@ describe('the judge', async () => {
     expect(run.judged().findings).toMatchObject([{ kind: 'wrong-answer' }])
   })
 
+  it('finds a logout after which the user is still let in, and takes no other refusal for a loss', async () => {
+    const refused = await viewed({ title: 'old' }, 401)
+    const logout = new Run().learns('logout', sent(200, [update, clear], { edits: 1 }, refused))
+    expect(logout.confirms(forgetful(stale)).judged().evidence).toContain('page is still allowed')
+    const judged = new Run().learns('edit', usual).tries(forgetful(refused)).judged()
+    expect(judged).toMatchObject({ tally: { fine: 1 }, notSeen: expect.stringContaining('page failed') })
+  })
+
   it('drops a place that a request without a fault does not change either', () => {
     const run = new Run().learns('edit', usual).tries(forgetful(stale))
     const judged = run.tries({ ...usual, ...stale }).judged()

@@ -108,7 +108,7 @@ describe('a counter that goes up twice', () => {
     const { findings, questions } = judged()
     expect(findings).toEqual([])
     expect(questions).toMatchObject([{ entry: { finding: 'done-twice', effect: 'pages.revision' } }])
-    expect(translated(questions![0]!.question)).toContain('Does it matter if pages.revision goes up twice?')
+    expect(translated(questions![0]!.question)).toContain('Does it matter if pages.revision goes up twice for one pay?')
     expect(translated(questions![0]!.evidence)).toContain('went from 4 to 6, and goes to 5')
   })
 
@@ -209,6 +209,12 @@ it('a state that is stored as a number is no amount', () => {
 it('a debit that is refunded although the user got a success is lost, and not done twice', () => {
   const run = learning(column('a.sum', 100, 70)).confirms(wrote(200, [lostCall(work)], column('a.sum', 100, 70, 100)))
   expect(run.judged().findings).toMatchObject([{ kind: 'lost' }])
+})
+
+it('an id that is added to a set is one effect, and no blind spot', () => {
+  const sendings = [7, 3, 9, 4].map((id) => wrote(200, [work], merged(row('readers', [null, { value: id }]))))
+  const { requests, blindSpots } = new Run().learns('subscribe', sendings).judged()
+  expect([requests[0]!.footprint!.effects, blindSpots]).toMatchObject([[{ kind: 'added' }], []])
 })
 
 it('a number that a GET puts into a cache is not judged', () => {
