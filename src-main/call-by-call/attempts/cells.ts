@@ -11,7 +11,7 @@ const SALT = randomBytes(16)
 const DEPTH_MAX = 4
 const [HOUR_MS, DAY_MS] = [3_600_000, 86_400_000]
 const DATE = /^\d{4}-\d\d-\d\d(?:[T ]\d\d:\d\d|$)/
-/** A larger number may be a code or a telephone number. It is kept only if it moves as an amount does. */
+/** A number that jumps further may be a code or a telephone number, so only its steps are kept. */
 const NUMBER_MAX = 1e5
 const FLAGS = new Map(Object.entries({ t: 'true', f: 'false', true: 'true', false: 'false' }))
 
@@ -58,8 +58,10 @@ export function describeChange(
     const numbers = held.map((value) => (value === null ? null : Number(value)))
     const firstStep = Math.abs(Number(held[1]) - Number(first))
     const isSentStep = sent.has(normalize(firstStep.toFixed(6)))
-    const isKept = firstStep < NUMBER_MAX || (isSentStep && first !== null)
-    if (isKept) return [{ ...cell, ...counting(numbers), ...(isSentStep && { isSentStep }), sort: 'number' }]
+    const moving = { ...cell, ...(isSentStep && { isSentStep }) }
+    if (firstStep < NUMBER_MAX) return [{ ...moving, ...counting(numbers), sort: 'number' }]
+    const offset = Buffer.from(conceal(`${place.row} ${place.column}`)).readUInt32BE()
+    if (first !== null) return [{ ...moving, ...counting(numbers.map((one) => one! + offset)), sort: 'shifted' }]
   }
   const hide = (value: string | null): string | null => value && (FLAGS.get(value) ?? conceal(value))
   const to = timesMs.at(-1) === null || isCopy ? hide(last) : SOME_TIME

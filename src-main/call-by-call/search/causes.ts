@@ -85,6 +85,9 @@ export function byBug<T extends Caused>(results: readonly T[], isIdempotent: boo
 function belongsTo(group: readonly Caused[], result: Caused, isIdempotent: boolean): boolean {
   const [first, { suspicion, cause }] = [group[0]!, result]
   if (first.suspicion.question || suspicion.question || first.suspicion.intended !== suspicion.intended) return false
+  const isOtherRetry = ({ cause: { resent } }: Caused): boolean =>
+    resent !== null && cause.resent !== null && nameKey(resent) !== nameKey(cause.resent)
+  if (group.some(isOtherRetry)) return false
   if (suspicion.kind === 'done-twice') return group.some((other) => hasSameRemedy(other, result, isIdempotent))
   if (first.cause.service !== cause.service || first.cause.tornIn !== cause.tornIn) return false
   if (cause.tornIn !== null) return true
@@ -98,12 +101,12 @@ function belongsTo(group: readonly Caused[], result: Caused, isIdempotent: boole
 }
 
 /**
- * One retry is one bug, and so is the user's repeat. If the request has a key of its own, using that key fixes both
+ * One retry is one bug, and so is the user's repeat. If the request is meant to be idempotent, making it so fixes both
  * where they double the same effects.
  */
 function hasSameRemedy(a: Caused, b: Caused, isIdempotent: boolean): boolean {
   if (a.suspicion.kind !== b.suspicion.kind) return false
-  if (a.cause.resent && b.cause.resent) return nameKey(a.cause.resent) === nameKey(b.cause.resent)
+  if (a.cause.resent && b.cause.resent) return true
   const repeats = [a, b].filter(({ suspicion }) => suspicion.isByRepeat).length
   const [first, second] = [a, b].map(({ suspicion }) => String(suspicion.subjects.map(effectKey)))
   return repeats === 2 || (repeats === 1 && isIdempotent && first === second)

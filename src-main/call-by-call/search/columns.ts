@@ -129,8 +129,12 @@ export const isFlag = (value: CellValue): boolean => ['true', 'false', 0, 1].inc
 /** Returns how often one row has got the usual change of its column. A change that was undone counts as none. */
 export function timesChanged(cell: CellChange, column: Column | undefined): number {
   if (cell.from === cell.to) return 0
-  if (column?.value !== undefined) return Number(cell.to === column.value || cell.isCopy === true)
   const step = stepOf(cell)
+  if (column?.value !== undefined) {
+    // What looked like a state is an amount if each write has moved it that far.
+    const isRepeated = step === cell.writes * (Number(column.value) - Number(cell.from))
+    return isRepeated ? cell.writes : Number(cell.to === column.value || cell.isCopy === true)
+  }
   if (step === null) return column?.meaning === 'varies' ? cell.writes : 1
   const writes = Math.max(1, Math.abs(cell.steps ?? 1))
   if (!column?.steps) return writes

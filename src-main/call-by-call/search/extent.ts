@@ -25,7 +25,7 @@ export type Certainty = 'sure' | 'possible'
 const ACCEPTED = 202
 
 /** Whether the effect may also be missing. With another doubt, only more of it, or it alone, may be harmless. */
-export const isDispensable = (doubt: Doubt | undefined): boolean =>
+const isDispensable = (doubt: Doubt | undefined): boolean =>
   doubt === 'expiring' || doubt === 'read' || doubt === 'content'
 
 /** 202 promises that the work will be done, even where the request expects another status. */

@@ -116,7 +116,7 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
   const sample: Sample = { ...around, ...scale, example, overwrites }
   const left = tries.map((one) => effectsOf([one], scale))
   const judged = distinct(left.flat()).map((effect) => {
-    const isSteady = left.every((effects) => countIn(effects, effect) === effect.count)
+    const isSteady = !isEntry(effect, scale) && left.every((effects) => countIn(effects, effect) === effect.count)
     return { effect, why: whyIncidental(effect, sample) ?? (isSteady ? null : ('unsteady' as const)) }
   })
   const steady = judged.filter(({ why }) => why === null).map(({ effect }) => effect)
@@ -124,9 +124,7 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
   const shown = steady.filter((effect) => effect.kind === 'shown' && isTelling(effect, sample))
   const views = [...new Set(shown.map(({ at }) => at))].slice(0, VIEWS_MAX)
   const effects = [
-    ...steady.filter(
-      (effect) => effect.kind !== 'shown' && !isEntry(effect, scale) && isEvidence(effect, steady, writes),
-    ),
+    ...steady.filter((effect) => effect.kind !== 'shown' && isEvidence(effect, steady, writes)),
     ...shown.filter(({ at }) => views.includes(at)),
   ]
   const touched = cellsOf([example]).flatMap(({ sort, place }) => (sort === 'time' ? { ...place, count: 1 } : []))
@@ -150,10 +148,10 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
   }
 }
 
-/** Whether a number is only the content of a new entry, such as an id in a set. The added row stands for it. */
+/** Whether a new entry has another number each time, as an id in a set does. The added row stands for it. */
 function isEntry(effect: Effect, { columns }: Scale): boolean {
   const column = columns.get(effectKey(effect))
-  return column !== undefined && column.isNew && column.hidesRepeats
+  return effect.kind !== 'shown' && column !== undefined && column.isNew && column.hidesRepeats
 }
 
 const distinct = (effects: readonly Effect[]): Effect[] => [

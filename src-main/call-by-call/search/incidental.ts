@@ -15,7 +15,7 @@ import { createsSomething } from './repeats'
 /**
  * - `moving`: it also changes without a request.
  * - `read`: a request that only reads causes it too.
- * - `expiring`: keys with a time to live that a read fills, or that a write clears while reading requests show the result.
+ * - `expiring`: a read has left keys with a time to live, as in a cache.
  * - `touched`: it is a time, which gets a later one.
  * - `unsteady`: it differs from one request to the next.
  * - `unasked`: it shows in a further reading request, which is not sent.
@@ -45,8 +45,7 @@ export function whyIncidental(effect: Effect, sample: Sample): Incidental | null
   if (effect.kind === 'calls' ? background.calls.has(nameKey(call)) : background.moving.has(key)) return 'moving'
   if (isAmount(sample.columns.get(key))) return null
   if (ofReads.has(key) || (isRead && effect.kind === 'calls' && !createsSomething(call, fields))) return 'read'
-  const isShownInstead = effect.kind === 'removed' && sample.example.views?.some(({ cells }) => cells.length > 0)
-  return (isRead || isShownInstead) && expires(effect, sample.example) ? 'expiring' : null
+  return isRead && expires(effect, sample.example) ? 'expiring' : null
 }
 
 /**

@@ -7,7 +7,6 @@ import { briefName, callsApplication } from './calls'
 import { effectKey } from './columns'
 import { unusualChanges } from './doubts'
 import { nameOf } from './effects'
-import { isDispensable } from './extent'
 import type { Footprint } from './footprint'
 import { pathsOf } from './shapes'
 import type { Question, Suspicion } from './suspicion'
@@ -17,7 +16,9 @@ export function questionAbout(suspicion: Suspicion, sent: Try, footprint: Footpr
   const { kind, certainty, subjects, differences, lacking } = suspicion
   if (certainty === 'possible') {
     const doubtOf = (effect: Effect): Doubt | undefined => footprint.doubts.get(effectKey(effect))
-    const concerned = [...differences.filter((one) => isDispensable(doubtOf(one))), ...subjects, ...differences]
+    // If a part that is sure was left, the question is about what is missing.
+    const isPartSure = subjects.some((one) => doubtOf(one) === undefined) && kind === 'half-done'
+    const concerned = isPartSure ? [...differences, ...subjects] : [...subjects, ...differences]
     const effect = concerned.find((one) => doubtOf(one) !== undefined || one.kind === 'calls') ?? concerned[0]!
     // What has no doubt of its own is a call that may have acted once, a step in an answer, or the counter of an upsert.
     const doubt =

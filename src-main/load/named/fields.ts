@@ -14,14 +14,17 @@ type Change = (field: SentField) => string
 /** A member of a JSON object that is a string or a number. The text is edited, so that all else keeps its bytes. */
 const IN_JSON = /("(?:[^"\\]|\\.)*")(?:(\s*:\s*)("(?:[^"\\]|\\.)*"|-?\d[\d.eE+-]*))?/g
 const FORM = /^[^\s=&]+=\S*$/
-const FREE_TEXT = /^[\p{L}\p{N},!?'-]+(?: [\p{L}\p{N},.!?'-]+)+$/u
-const RISKY_NAME = /port$|pass|pin$|code$|secret|token/i
+/** It has a space, a capital at its start or a letter beyond ASCII, and no sign of an address. A host's name has none. */
+const FREE_TEXT = /^(?!.*(?::\/\/|@))(?:.*\s|[A-Z][a-z]*$|.*\P{ASCII})/su
+/** the last word of a name, such as `smtpPort` or `account_id` */
+const RISKY_NAME = /(?:^|[^a-z])(?:id|host|port|pass(?:word|phrase)?|pin|code|secret|token)$/i
 
 export const isNumeric = (text: string): boolean => /^-?\d{1,15}(?:\.\d+)?$/.test(text)
 
-/** Whether a field may be changed: an amount or a free text, and nothing that could be an address or a secret. */
+/** Whether a field may be changed: an amount or a free text, and nothing that could be an id, an address or a secret. */
 export const isSafeToVary = ({ name, value }: SentField): boolean =>
-  !RISKY_NAME.test(name) && (isNumeric(value) ? Math.abs(Number(value)) < 100_000 : FREE_TEXT.test(value))
+  !RISKY_NAME.test(name.replace(/(?<=[a-z])(?=[A-Z])/g, '_')) &&
+  (isNumeric(value) ? Math.abs(Number(value)) < 100_000 : FREE_TEXT.test(value))
 
 export function listFields(sent: Sent): SentField[] {
   const fields: SentField[] = []

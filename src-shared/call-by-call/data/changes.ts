@@ -34,8 +34,11 @@ export interface CellChange {
   column: string
   /** a hash of its key */
   row: string
-  /** A `date` has moved by whole hours, and is given in days. Of any other `time`, no value is kept. */
-  sort: 'number' | 'date' | 'text' | 'time'
+  /**
+   * A `shifted` number has a secret offset, so only its steps are true. A `date` has moved by whole hours, and is given in
+   * days. Of any other `time`, no value is kept.
+   */
+  sort: 'number' | 'shifted' | 'date' | 'text' | 'time'
   from: CellValue
   to: CellValue
   /** the writes that have changed it */

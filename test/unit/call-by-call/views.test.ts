@@ -161,6 +161,10 @@ it('only amounts and free texts are varied', () => {
   const body = {
     qty: 1,
     note: 'a gift',
+    title: 'Draft',
+    tokens: 1,
+    accountId: 7,
+    mail: 'Ann <ann@example.com>',
     hook: 'http://hooks',
     host: 'hooks',
     port: 80,
@@ -168,5 +172,5 @@ it('only amounts and free texts are varied', () => {
     tel: 4155550123,
   }
   const safe = listFields({ path: '/', body: JSON.stringify(body) }).filter(isSafeToVary)
-  expect(safe.map(({ name }) => name)).toEqual(['qty', 'note'])
+  expect(safe.map(({ name }) => name)).toEqual(['qty', 'note', 'title', 'tokens'])
 })

@@ -60,6 +60,8 @@ describe('a write that is made twice', () => {
     ['a transfer', (times: number) => [-30, 30].flatMap((step, key) => moved('accounts', step, times, `${key}`))],
     ['an amount that is subtracted twice in memory', (times: number) => column('a.sum', 100, 100 - 30 * times)],
     ['a large balance', (times: number) => column('a.sum', ...[9e12, 9e12 - 5, 9e12 - 10].slice(0, times + 1))],
+    ['a large price', (times: number) => moved('accounts', -250_000, times)],
+    ['a small fee on a new account', (times: number) => column('a.sum', ...[5, 3, 1].slice(0, times + 1))],
     ['a stock', (times: number) => moved('stock', -1, times)],
     ['a NULL that counts as 0', (times: number) => column('a.sum', null, ...[30, 60].slice(0, times))],
     ['an upsert', (times: number) => row('totals', [null, { sum: 30 }, { sum: 60 }].slice(0, times + 1))],
