@@ -102,16 +102,17 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
     for (const second of faultsOn(added, calls, choosing)) {
       const isChanging = added.some((call) => callKey(call) === callKey(second) && call.isChanging)
       if (!isChanging && second.fault !== 'lost-call') continue
-      // A retry of a call that never arrived leaves what the call itself does, so a kill after it shows nothing new.
-      if (first!.fault === 'lost-call' && second.fault === 'kill-caller' && nameKey(second) === nameKey(first!))
-        continue
       // What a second fault does depends on the first one only if that has changed something.
       const key = `${isChanging && hit!.isChanging ? first!.fault : ''} ${faultsKey([second])}`
       if (!pairs.has(key)) pairs.set(key, [first!, second])
     }
   }
-  return [...pairs.values()]
+  return [...pairs.values()].filter((pair) => !isKillOnly(pair))
 }
+
+/** The retry of a call that never arrived leaves what the call itself does, so a kill after it shows nothing new. */
+const isKillOnly = ([first, second]: readonly FaultOnCall[]): boolean =>
+  first!.fault === 'lost-call' && second!.fault === 'kill-caller' && nameKey(second!) === nameKey(first!)
 
 /** A transaction fails as a whole, so its first write stands for its other statements. A clean-up can have dozens. */
 function oneForEachTransaction(some: readonly SeenCall[], among: readonly SeenCall[]): SeenCall[] {

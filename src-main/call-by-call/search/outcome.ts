@@ -11,7 +11,6 @@
  *
  * The table is first applied to what is sure. What only a doubtful effect shows is a question for the user.
  */
-import type { FaultOnCall } from '@shared/call-by-call/settings'
 import type { WorkloadRequest } from '@shared/workload/workload'
 import type { EffectDifference } from '@shared/call-by-call/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
