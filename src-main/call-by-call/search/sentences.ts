@@ -101,11 +101,15 @@ function retryIn(sent: Try, footprint: Footprint): Message[] {
   const what = [callerOf(call.link), briefName(call.call), Math.round(retry.atMs - call.atMs)] as const
   if (!callsApplication(call)) return [say.evidence.sentAgain(...what, null)]
   const { key, field, answers } = compareTries(call, retry, footprint.fields)
+  // Where a store shows what the call has done, its answers add nothing.
+  const isOnlyEvidence = footprint.effects.some(({ at, name }) => at === call.link && name === call.call)
   return [
     field === undefined
       ? say.evidence.sentAgain(...what, key)
       : say.evidence.sentAgainWith(...what, field, key === 'same'),
-    ...(answers === 'unknown' ? [] : [say.evidence.answered(calleeOf(call.link), answers === 'same')]),
+    ...(answers === 'unknown' || !isOnlyEvidence
+      ? []
+      : [say.evidence.answered(calleeOf(call.link), answers === 'same')]),
   ]
 }
 

@@ -106,7 +106,7 @@ export const footprints = {
     sentAgain: (caller: string, call: string, afterMs: number, key: 'none' | 'same' | 'other' | null) =>
       `${caller} sent ${call} again after ${duration(afterMs)}${key === null ? '' : KEYS[key]}.`,
     sentAgainWith: (caller: string, call: string, afterMs: number, field: string, isSame: boolean) =>
-      `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'another'} value in ${field}.`,
+      `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'another'} value in its field “${field}”.`,
     answered: (callee: string, isSame: boolean) =>
       `${callee} gave ${isSame ? 'the same answer both times' : 'two different answers'}.`,
     got: (answer: string) => `The user got ${answer}.`,

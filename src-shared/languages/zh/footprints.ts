@@ -78,7 +78,7 @@ export const footprints: typeof en.footprints = {
     sentAgain: (caller, call, afterMs, key) =>
       `${caller} 在 ${duration(afterMs)} 后重发了 ${call}${key === null ? '' : KEYS[key]}。`,
     sentAgainWith: (caller, call, afterMs, field, isSame) =>
-      `${caller} 在 ${duration(afterMs)} 后重发了 ${call}，其中 ${field} 的值${isSame ? '相同' : '不同'}。`,
+      `${caller} 在 ${duration(afterMs)} 后重发了 ${call}，其中字段“${field}”的值${isSame ? '相同' : '不同'}。`,
     answered: (callee, isSame) => `${callee} 两次的响应${isSame ? '相同' : '不同'}。`,
     got: (answer) => `用户得到的结果是${answer}。`,
     gotTwo: (answer, second) => `用户得到的结果是${answer}，重发同一请求后是${second}。`,
