@@ -202,6 +202,13 @@ it('a column that gets another value than without a fault is a lost effect', () 
   expect(run.judged().evidence).toContain('orders.state did not get its new value')
 })
 
+it('the time of a login is not judged, also if the request adds a row to the same table', () => {
+  const login = column('users.last_login_at', '2026-03-01 11:00:07', '2026-03-01 12:00:00')
+  const { requests, notSeen } = learning([...login, ...added('users', 2)]).judged()
+  expect(requests[0]!.footprint!.effects).toMatchObject([{ kind: 'added', name: 'users' }])
+  expect(notSeen).toContain('only a time is updated: users.last_login_at (db)')
+})
+
 it('a state that is stored as a number is no amount', () => {
   const run = learning(column('orders.state', 0, 2)).tries(retried(column('orders.state', 0, 3, 2)))
   run.tries(wrote(500, [lostCall(work)], column('orders.state', 0, 4)))
