@@ -3,6 +3,7 @@ import type { AnyBinlogEvent, DeleteRowsEvent, UpdateRowsEvent, WriteRowsEvent }
 import { message } from '@shared/languages/message'
 import type { Row, Write } from '@shared/call-by-call/data/writes'
 import { type Commits, Unreadable } from './reader'
+import { rowKey, updateWrites } from './sql-writes'
 
 const say = message.stores
 
@@ -58,15 +59,11 @@ export class BinlogChanges {
     const keyNames = this.keyColumns.get(event.tableId)!.map((at) => columns[at]!.name)
     const rowOf = (values: unknown): Row =>
       Object.fromEntries(columns.map(({ name, type }) => [name, printed((values as Row)[name], type)]))
-    const keyOf = (row: Row): string | null => {
-      const values = keyNames.map((name) => row[name]!)
-      return values.length > 1 ? JSON.stringify(values) : (values[0] ?? null)
-    }
+    const keyOf = (row: Row): string | null => rowKey(keyNames.map((name) => row[name]!))
     const add = (before: Row | null, after: Row | null): void => {
       const key = keyOf((before ?? after)!)
-      if (before && after && keyOf(after) !== key)
-        this.open.push({ table, key, before, after: null }, { table, key: keyOf(after), before: null, after })
-      else this.open.push({ table, key, before, after })
+      const writes = before && after ? updateWrites([key, before], [keyOf(after), after]) : [{ key, before, after }]
+      for (const write of writes) this.open.push({ table, ...write })
     }
     for (const row of event.rows)
       if (event.getTypeName() === 'UpdateRows') add(rowOf(row.before), rowOf(row.after))

@@ -6,6 +6,7 @@ import { type Catalog, type Relation, restructured } from './postgresql-catalog'
 import { headOf, partsOf, type Tuple, tuplesOf } from './postgresql-changes'
 import { count, type Counts, type Received } from './postgresql-stream'
 import type { Commits } from './reader'
+import { rowKey, updateWrites } from './sql-writes'
 
 const say = message.stores.table
 
@@ -86,13 +87,9 @@ class Reading {
       this.written.set(`${sql} ${oldKey}`, undefined).set(`${sql} ${newKey}`, after ?? undefined)
     const common = { table: relation.name, transaction }
     if (before === null || after === null) return [{ ...common, key: oldKey, before, after }]
-    if (oldKey !== newKey)
-      return [
-        { ...common, key: oldKey, before, after: null },
-        { ...common, key: newKey, before: null, after },
-      ]
     const isSame = Object.entries(after).every(([column, value]) => before[column] === value)
-    return isSame ? [] : [{ ...common, key: oldKey, before, after }]
+    if (oldKey === newKey && isSame) return []
+    return updateWrites([oldKey, before], [newKey, after]).map((write) => ({ ...common, ...write }))
   }
 
   /** A table may have come and gone between two readings. */
@@ -107,8 +104,7 @@ class Reading {
 
 function keyIn(tuple: Tuple | undefined, { key }: Pick<Relation, 'key'>): string | null {
   const values = key.map((column) => tuple?.get(column))
-  if (values.length === 0 || values.includes(undefined)) return null
-  return values.length === 1 ? values[0]! : JSON.stringify(values)
+  return values.every((value) => value !== undefined) ? rowKey(values) : null
 }
 
 /** @param before has the large values that an update has left alone */

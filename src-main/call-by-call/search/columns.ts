@@ -15,6 +15,9 @@ export const mentionedField = (place: string): string | undefined => /^\(sent (.
 
 export type Place = Omit<Effect, 'count'>
 
+/** What was seen during a try, or in the idle system. */
+export type Sent = Observation & Pick<Try, 'views'>
+
 export interface Cell extends CellChange {
   place: Place
 }
@@ -47,7 +50,7 @@ export const effectKey = ({ kind, at, name, column }: Place): string =>
   `${kind === 'increments' ? 'updated' : kind} ${at} ${name}${column === undefined ? '' : `.${column}`}`
 
 /** Returns the changed values of one sending, or of a sending and its repeat together. */
-export function cellsOf(tries: readonly (Observation & Pick<Try, 'views'>)[]): Cell[] {
+export function cellsOf(tries: readonly Sent[]): Cell[] {
   const stored = tries.flatMap(({ changes }) =>
     changes.flatMap(({ store: at, table: name, cells = [] }) =>
       cells.map((cell): Cell => ({ ...cell, place: { kind: 'updated', at, name, column: cell.column } })),
@@ -67,7 +70,7 @@ const followedBy = (first: Cell, second: Cell): Cell => ({
   steps: (first.steps ?? 0) + (second.steps ?? 0),
 })
 
-export const cellsByPlace = (tries: Parameters<typeof cellsOf>[0]): Map<string, Cell[]> =>
+export const cellsByPlace = (tries: readonly Sent[]): Map<string, Cell[]> =>
   Map.groupBy(
     cellsOf(tries).filter(({ sort }) => sort !== 'time'),
     ({ place }) => effectKey(place),

@@ -1,9 +1,9 @@
 /** Counts what a request has left behind: in the stores, at the services that it has called, and in what users read. */
 import type { Effect } from '@shared/call-by-call/effects'
 import { traitsOf } from '@shared/protocols/protocols'
-import type { Observation, SeenCall, Try } from '@shared/run/records/attempt'
+import type { Observation, SeenCall } from '@shared/run/records/attempt'
 import { callsApplication, nameKey, wasAccepted } from './calls'
-import { type Cell, cellsByPlace, type Column, effectKey, type Place, timesChanged } from './columns'
+import { type Cell, cellsByPlace, type Column, effectKey, type Place, type Sent, timesChanged } from './columns'
 import { type CallFields, timesActed } from './repeats'
 
 /** What the sendings without a fault have shown about how effects are counted. */
@@ -14,8 +14,6 @@ export interface Scale {
 }
 
 export const UNLEARNED: Scale = { columns: new Map(), fields: new Map() }
-
-type Sent = Observation & Pick<Try, 'views'>
 
 export function countIn(effects: readonly Effect[], wanted: Place): number {
   const key = effectKey(wanted)

@@ -37,6 +37,7 @@ export function extentOf(tries: readonly Try[], footprint: Footprint, certainty:
   const [left, cells] = [effectsOf(tries, footprint), cellsByPlace(tries)]
   const usual = [...footprint.effects, ...footprint.ignored.map(({ effect }) => effect)]
   const doubtOf = (effect: Effect): Doubt | undefined => (isSure ? footprint.doubts.get(effectKey(effect)) : undefined)
+  const sureCalls = isSure ? callEffects(tries, footprint.fields, 'atLeast') : null
   const compared = (effect: Effect): EffectDifference => {
     const { count: expected } = effect
     const own = cells.get(effectKey(effect)) ?? []
@@ -44,8 +45,7 @@ export function extentOf(tries: readonly Try[], footprint: Footprint, certainty:
     // A switch that is flipped twice has its old value again.
     const isFlipped = found === 0 && isSuccess(last.answer) && own.some(({ from, to }) => from === to && isFlag(to))
     const most = isFlipped ? 2 * expected : found
-    const calls = isSure && effect.kind === 'calls' && callEffects(tries, footprint.fields, 'atLeast')
-    const least = calls ? countIn(calls, effect) : doubtOf(effect) ? 0 : most
+    const least = sureCalls && effect.kind === 'calls' ? countIn(sureCalls, effect) : doubtOf(effect) ? 0 : most
     const count = Math.min(most, Math.max(expected, least))
     return { ...effect, expected, count, ...valuesOf(own, footprint.columns.get(effectKey(effect)), expected) }
   }
