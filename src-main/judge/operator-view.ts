@@ -77,7 +77,7 @@ function* seenByClients({ requests }: TimedRun, good: Good): Iterable<ObservedRe
 function* seenOnLinks({ calls }: TimedRun): Iterable<ObservedCall> {
   for (const call of calls) {
     const { link, atMs, tookMs, ending, request } = call
-    if (call.kind === 'delivery' && ending === 'answered') continue
+    if (ending === 'sent' || (call.kind === 'delivery' && ending === 'answered')) continue
     const isAnswer = ending === 'answered' || ending === 'injected'
     const seen = isAnswer ? (isErrorAnswer(call) ? 'error' : 'answer') : ending
     yield { link, atMs, tookMs, isRead: request !== undefined, ending: seen }

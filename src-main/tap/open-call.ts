@@ -45,6 +45,8 @@ export class OpenCall {
     if (stream !== undefined) call.stream = stream
     if (transaction !== undefined) call.transaction = transaction
     if (request.transactionStep) call.transactionStep = request.transactionStep
+    if (request.deadlineMs !== undefined) call.deadlineMs = request.deadlineMs
+    if (request.message) call.message = request.message
     const fault = this.hit?.id ?? this.delayedBy
     if (fault !== null) call.fault = fault
     if (this.isWithheld) call.isWithheld = true

@@ -3,7 +3,7 @@
  * these traits, or reads the record of a call. It never compares the name of a protocol.
  */
 
-export const PROTOCOLS = ['http', 'postgresql', 'mysql', 'redis'] as const
+export const PROTOCOLS = ['http', 'grpc', 'postgresql', 'mysql', 'redis', 'mongodb', 'amqp'] as const
 export type ProtocolName = (typeof PROTOCOLS)[number]
 
 /** What a service says that it speaks. With `tcp`, the tap recognizes the protocol of each connection by its first bytes. */
@@ -34,8 +34,8 @@ export interface ProtocolTraits {
   /** A caller sends nothing but calls. With a database, it also logs in, prepares statements and says goodbye. */
   sendsOnlyCalls: boolean
   hasTransactions: boolean
-  /** what the store keeps its data in */
-  dataIn: 'tables' | 'keys' | null
+  /** what the store keeps its data in. A collection counts as a table */
+  dataIn: 'tables' | 'keys' | 'queues' | null
   /** the errors that the fault `database-error` can make */
   errors: readonly DatabaseError[]
   /** one of them that fails ordinary statements, but no `ROLLBACK`, and leaves the connection open */
@@ -89,6 +89,14 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     sendsOnlyCalls: true,
     idempotent: /^(?:PUT|DELETE) /, // RFC 9110, 9.2.2
   },
+  grpc: {
+    ...UNREAD,
+    title: 'gRPC',
+    callsApplication: true,
+    namedBy: 'route',
+    hasStatuses: true,
+    sendsOnlyCalls: true,
+  },
   postgresql: {
     ...SQL,
     title: 'PostgreSQL',
@@ -119,6 +127,19 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     failures: /^(?:READONLY|OOM|MISCONF|LOADING|BUSY|MASTERDOWN|CLUSTERDOWN|TRYAGAIN|NOREPLICAS|MAXCLIENTS)$/,
     idempotent: /^(?:[MH]?SET|HMSET|P?SETEX|[SZ]ADD|H?DEL|UNLINK|[SZ]REM|P?EXPIRE(?:AT)?)\b/,
     goodbye: 'QUIT',
+  },
+  mongodb: {
+    ...UNREAD,
+    title: 'MongoDB',
+    namedBy: 'statement',
+    hasTransactions: true,
+    dataIn: 'tables',
+  },
+  amqp: {
+    ...UNREAD,
+    title: 'AMQP',
+    namedBy: 'statement',
+    dataIn: 'queues',
   },
   tcp: UNREAD,
 }

@@ -2,6 +2,7 @@
  * The timeouts and retries of a system, as they were measured: `timeouts` in `report.json`. A figure that was not
  * measured is absent. A wait whose `ms` is null was measured, and no timeout was seen.
  */
+import type { CallKind } from '../run/records/calls'
 import type { Text } from '../languages/text'
 import { type ProtocolName, traitsOf } from '../protocols/protocols'
 import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
@@ -53,7 +54,7 @@ export interface CallTimeouts extends CallOnLink {
   /** the call whose failure leads to this one; absent = it is no fallback */
   fallback_of?: CallOnLink
   /** a `delivery` waits for work, so neither a long usual time nor a missing timeout is wrong; null = it can't be read */
-  kind: 'read' | 'write' | 'transaction' | 'housekeeping' | 'delivery' | null
+  kind: CallKind | null
   /** no outer call waits for it, as for the work of a queue. Its retries were awaited for only two seconds */
   is_late?: true
   /** a cache hides it, so its caller was restarted before each fault */

@@ -3,7 +3,7 @@
  * what an error looks like. A protocol only reads. `../call-filter.ts` records the calls, and applies faults.
  */
 import type { CallError } from '@shared/plan/faults/call-hook'
-import type { CallKind, Fingerprint } from '@shared/run/records/calls'
+import type { CallKind, Fingerprint, MessageFacts } from '@shared/run/records/calls'
 import type { ProtocolName, ProtocolTraits } from '@shared/protocols/protocols'
 import type { TransactionStep } from '@shared/run/records/transactions'
 
@@ -129,6 +129,10 @@ export interface Request {
   isChanging: boolean
   /** a hash of its idempotency key */
   keyHash?: string
+  /** how long the caller says that it will wait */
+  deadlineMs?: number
+  /** is set when the request is complete */
+  message?: MessageFacts
   /** is set when the request is complete */
   fingerprint?: Fingerprint
   /** It opens a session, and is named `LOGIN`. It is recorded only if it fails, and is hit only by faults on logins. */

@@ -12,17 +12,19 @@ import type { TransactionStep } from './transactions'
  * - `given-up`: the caller closed the connection or canceled the stream before the answer was complete. `tookMs` says when.
  * - `cut`: the other side closed the connection before that.
  * - `open`: the call was still waiting when the run ended.
+ * - `sent`: no answer is due, as for a message that is published without confirms. Nothing says that it has arrived.
  */
-export type CallEnding = 'answered' | 'injected' | 'given-up' | 'cut' | 'open'
+export type CallEnding = 'answered' | 'injected' | 'given-up' | 'cut' | 'open' | 'sent'
 
 /**
  * - `read`: it asks for data. So does a `SELECT` that calls a function, whatever that does.
  * - `write`: it asks for a change.
+ * - `opaque`: the protocol doesn't say which of the two it is, as with gRPC. Only its effects do.
  * - `transaction`: it begins or ends one.
  * - `housekeeping`: it works only on the connection or the server, as a login, a ping or a setting does.
  * - `delivery`: it hands the caller work as soon as there is some, so its duration says nothing about the service.
  */
-export type CallKind = 'read' | 'write' | 'transaction' | 'housekeeping' | 'delivery'
+export type CallKind = 'read' | 'write' | 'opaque' | 'transaction' | 'housekeeping' | 'delivery'
 
 /** What every protocol says about a call. */
 export interface CallFacts {
@@ -35,7 +37,33 @@ export interface CallFacts {
   /** Calls of a link with the same number are in one transaction, as are its `BEGIN` and its end; absent = in none. */
   transaction?: number
   transactionStep?: TransactionStep
+  /**
+   * The called service has begun it, as a broker does when it delivers a message. The caller of the link answers, so
+   * `tookMs` is the time until it has acknowledged the message.
+   */
+  isPushed?: true
+  /** how long the caller has said that it will wait, as `grpc-timeout` does */
+  deadlineMs?: number
+  /** the message that it publishes or delivers */
+  message?: MessageFacts
 }
+
+export interface MessageFacts {
+  /** Within a run, a publish and its deliveries have the same hash. So do messages with the same content. */
+  hash: string
+  /** the broker says that it may have delivered it before */
+  isRedelivered?: true
+  /** absent = none was seen */
+  risks?: MessageRisk[]
+}
+
+/**
+ * Why a message can be lost, as the wire shows without any fault.
+ * - `no-confirms`: its publisher doesn't ask the broker to confirm it.
+ * - `auto-ack`: the broker forgets it as soon as it has sent it to the consumer.
+ * - `transient-message`, `transient-queue`: it doesn't outlast a restart of the broker, or its queue doesn't.
+ */
+export type MessageRisk = 'no-confirms' | 'auto-ack' | 'transient-message' | 'transient-queue'
 
 /**
  * A call of one service to another, in any protocol. Where the tap can't tell where a request ends, it records only the
@@ -73,9 +101,9 @@ export interface LinkCall extends CallAnswer, Partial<CallFacts> {
 
 /** What an answer says. In a `LinkCall`, it is the answer that the caller got. A statement that succeeded may have none of these. */
 export interface CallAnswer {
-  /** only in a protocol that `hasStatuses` */
+  /** only in a protocol that `hasStatuses`. gRPC: the HTTP status that its code stands for */
   status?: number
-  /** the code of a statement's error, such as `40P01`, or `SKIPPED`. HTTP: an error of GraphQL or JSON-RPC */
+  /** the code of an error, such as `40P01`, `SKIPPED` or `UNAVAILABLE`. HTTP: an error of GraphQL or JSON-RPC */
   error?: string
   /** the statement has found or changed nothing: no rows, or a nil */
   isEmpty?: true
