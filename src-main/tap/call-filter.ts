@@ -286,7 +286,11 @@ export class CallFilter implements Filter {
 
   private requestEnded(stream: number | undefined): void {
     const call = stream === undefined ? this.current : this.streams.find(stream)?.calls.at(-1)
-    if (call) call.isSent = true
+    if (!call) return
+    call.isSent = true
+    // A call that a fault has hit stays in its stream, where the fault acts in its turn.
+    if (call.request.isOneWay && call.hit) this.settle(call, 'sent')
+    else if (call.request.isOneWay) this.conclude(call, 'sent')
   }
 
   private canceled(stream: number): void {
@@ -338,14 +342,16 @@ export class CallFilter implements Filter {
   /** @param answer null = the request is offered */
   private candidate({ request }: OpenCall, answer: Answer | null): Candidate {
     const allows = (action: CallAction): boolean => {
+      if (request.isOneWay) return action.kind === 'silence' || action.kind === 'reset'
       if (action.kind === 'trickle' && !this.protocol.endlessAnswer) return false
       if (action.kind !== 'error') return !request.isLogin
       const failure = this.conversation.failure(request, action)
       return failure !== null && (answer === null || !failure.substitute)
     }
-    const { name, isLogin = false } = request
+    const { name, isLogin = false, isOneWay = false } = request
     const call = { name, status: answer?.status ?? null }
-    return { call, namedBy: this.protocol.traits.namedBy, isLogin, isEmpty: answer?.isEmpty === true, allows }
+    const { namedBy } = this.protocol.traits
+    return { call, namedBy, isLogin, isOneWay, isEmpty: answer?.isEmpty === true, allows }
   }
 
   private assign(call: OpenCall, hit: HookHit | null): void {

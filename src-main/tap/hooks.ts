@@ -23,6 +23,8 @@ export interface Candidate {
   call: OfferedCall
   namedBy: ProtocolTraits['namedBy']
   isLogin: boolean
+  /** no answer is due, so a fault on answers doesn't count the call */
+  isOneWay?: boolean
   /** the answer has nothing in it */
   isEmpty: boolean
   /** whether the protocol can do this to the call */
@@ -136,7 +138,7 @@ export class ActiveHooks {
     for (const one of this.active) {
       if (!one.fits(candidate)) noteOther(one.counts, candidate)
       else if (one.hook.before !== 'request') {
-        if (!candidate.isLogin && !one.isPoll && takesTurn(one)) (turns ??= []).push(one)
+        if (!candidate.isLogin && !candidate.isOneWay && !one.isPoll && takesTurn(one)) (turns ??= []).push(one)
       } else if (isHeld) {
         const action = actionOf(one, candidate)
         const isTurn = action !== null && takesTurn(one)

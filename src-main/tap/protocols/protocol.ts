@@ -127,6 +127,8 @@ export interface Request {
   transactionStep?: TransactionStep | undefined
   /** it asks the service to change something: `POST`, `UPDATE`, `COMMIT`, `LPUSH` */
   isChanging: boolean
+  /** No answer is due, so the call ends as `sent` with `requestEnded`. Only a fault that loses requests can hit it. */
+  isOneWay?: boolean
   /** a hash of its idempotency key */
   keyHash?: string
   /** how long the caller says that it will wait */
