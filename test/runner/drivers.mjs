@@ -8,6 +8,7 @@ import { installOnce, withMaven } from './libraries.mjs'
 const PACKAGES = ['axios@1.23.0', 'got@16.3.2', 'undici@8.14.1', 'opossum@10.0.0']
 const WHEELS = [
   ...['psycopg[binary]==3.3.11', 'asyncpg==0.32.0', 'PyMySQL==1.2.4', 'redis==8.2.1'],
+  'pika==1.5.2',
   ...['requests==2.34.2', 'urllib3==2.8.1', 'httpx==0.29.0', 'boto3==1.45.9', 'botocore==1.45.9'],
 ]
 const JARS = [
