@@ -5,9 +5,9 @@ import path from 'node:path'
 import { cacheFolder, inRoot } from '../../src-main/setup/places.mjs'
 import { installOnce, withMaven } from './libraries.mjs'
 
-const PACKAGES = ['axios@1.23.0', 'got@16.3.2', 'undici@8.14.1', 'opossum@10.0.0']
+const PACKAGES = ['axios@1.23.0', 'got@16.3.2', 'undici@8.14.1', 'opossum@10.0.0', 'mongodb3@npm:mongodb@3.7.4']
 const WHEELS = [
-  ...['psycopg[binary]==3.3.11', 'asyncpg==0.32.0', 'PyMySQL==1.2.4', 'redis==8.2.1'],
+  ...['psycopg[binary]==3.3.11', 'asyncpg==0.32.0', 'PyMySQL==1.2.4', 'redis==8.2.1', 'pymongo==4.20.3'],
   'pika==1.5.2',
   ...['requests==2.34.2', 'urllib3==2.8.1', 'httpx==0.29.0', 'boto3==1.45.9', 'botocore==1.45.9'],
 ]
@@ -15,6 +15,7 @@ const JARS = [
   'org.postgresql:postgresql:42.7.8',
   'com.mysql:mysql-connector-j:9.4.0',
   'org.mariadb.jdbc:mariadb-java-client:3.5.6',
+  'org.mongodb:mongodb-driver-sync:5.15.0',
   'com.zaxxer:HikariCP:6.3.0',
 ]
 const GO_FILES = ['go.mod', 'go.sum', 'drivers.go']
