@@ -5,11 +5,18 @@ import path from 'node:path'
 import { cacheFolder, inRoot } from '../../src-main/setup/places.mjs'
 import { installOnce, withMaven } from './libraries.mjs'
 
-const PACKAGES = ['axios@1.23.0', 'got@16.3.2', 'undici@8.14.1', 'opossum@10.0.0', 'mongodb3@npm:mongodb@3.7.4']
+const PACKAGES = [
+  'axios@1.23.0',
+  'got@16.3.2',
+  'undici@8.14.1',
+  'opossum@10.0.0',
+  '@grpc/grpc-js@1.14.7',
+  'mongodb3@npm:mongodb@3.7.4',
+]
 const WHEELS = [
   ...['psycopg[binary]==3.3.11', 'asyncpg==0.32.0', 'PyMySQL==1.2.4', 'redis==8.2.1', 'pymongo==4.20.3'],
   'pika==1.5.2',
-  ...['requests==2.34.2', 'urllib3==2.8.1', 'httpx==0.29.0', 'boto3==1.45.9', 'botocore==1.45.9'],
+  ...['requests==2.34.2', 'urllib3==2.8.1', 'httpx==0.29.0', 'boto3==1.45.9', 'botocore==1.45.9', 'grpcio==1.86.1'],
 ]
 const JARS = [
   'org.postgresql:postgresql:42.7.8',
@@ -18,7 +25,7 @@ const JARS = [
   'org.mongodb:mongodb-driver-sync:5.15.0',
   'com.zaxxer:HikariCP:6.3.0',
 ]
-const GO_FILES = ['go.mod', 'go.sum', 'drivers.go']
+const GO_FILES = ['go.mod', 'go.sum', 'drivers.go', 'grpc.go']
 
 /** @typedef {'node' | 'python' | 'java' | 'go'} Language */
 

@@ -48,6 +48,8 @@ func main() {
 
 func carryOut(verb string, fields []string) (string, error) {
 	switch verb {
+	case "grpc":
+		return carryOutGrpc(fields[0], fields[1:])
 	case "connect":
 		return "", connect(fields[0], fields[1])
 	case "begin", "commit", "rollback":
