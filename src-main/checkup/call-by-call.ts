@@ -12,7 +12,7 @@ import { answerCommand } from '@shared/result/sections/questions'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import type { BrokenCall, EffectFinding, Effects } from '@shared/call-by-call/effects'
-import { calleeOf } from '@shared/call-by-call/settings'
+import { restartedBy } from '@shared/call-by-call/settings'
 import type { Report } from '@shared/run/report'
 import type { CheckupRow } from '@shared/checkup/checkup'
 import type { StudyRuns } from '@shared/run/studies/study'
@@ -176,8 +176,7 @@ function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
 }
 
 /** A restart is about a service. Its link may be the user's, which the system doesn't have. */
-const restartedIn = ({ faults: [first] }: EffectFinding): string | null =>
-  first!.fault === 'restart-callee' ? calleeOf(first!.link) : null
+const restartedIn = ({ faults: [first] }: EffectFinding): string | null => restartedBy(first!)
 
 /** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
 function weaknessOf(row: CheckupRow, { finding: found }: Replay): Weakness {

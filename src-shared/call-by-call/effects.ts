@@ -21,10 +21,10 @@ export type BrokenCall = FaultOnCall
 export interface Effect {
   /**
    * Rows of a table or key pattern that were `added`, `removed` or `updated`; the `increments` of a number in a row, up or
-   * down; changing HTTP `calls` that a service has accepted; or a change that is `shown` by a reading request.
+   * down; `calls` and messages that a service has accepted; or a change that is `shown` by a reading request.
    */
   kind: 'added' | 'removed' | 'updated' | 'calls' | 'increments' | 'shown'
-  /** the service that has the table, the link of the calls, or the reading request */
+  /** the service that has the table, the link of the calls in their direction, or the reading request */
   at: string
   /** the table or key pattern, the name of the calls, or the place in the answer */
   name: string
@@ -54,7 +54,13 @@ export interface ShownCall extends NamedCall {
   housekeeping?: true
   /** it begins or ends a transaction */
   transaction?: true
-  /** the HTTP status or the error code of a statement */
+  /** The called service has begun it, as a broker does when it delivers a message. The answer is the acknowledgement. */
+  pushed?: true
+  /** no answer is due */
+  one_way?: true
+  /** a message that the broker may have delivered before */
+  redelivered?: true
+  /** the HTTP status, or the code of an error */
   status?: number | string
   fault?: BrokenCall['fault']
 }

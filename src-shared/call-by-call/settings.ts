@@ -1,14 +1,37 @@
 /** The section `callByCall` of a plan: the requests whose calls are broken in turn, or one set of faults to repeat. */
 
-/**
- * - `lost-call`: the call never arrives.
- * - `lost-answer`: the call arrives and acts, but its answer never reaches the caller.
- * - `kill-caller`: the call arrives and acts, and the caller is killed before it can use the answer.
- * - `restart-callee`: the service that got the call is killed and started again, as soon as the user has a good answer.
- *   The call can be the request itself, on the `userLink`.
- */
-export const CALL_FAULTS = ['lost-call', 'lost-answer', 'kill-caller', 'restart-callee'] as const
-export type CallFaultKind = (typeof CALL_FAULTS)[number]
+export interface CallFault {
+  /** what the tap keeps from its receiver, or answers with an error; null = it leaves the call alone */
+  takes: 'request' | 'answer' | null
+  /** the end of the link that is killed. The caller is killed at once, and the callee when the user has a good answer */
+  kills?: 'caller' | 'callee'
+  /** the broker refuses the message */
+  refuses?: true
+}
+
+/** On a delivery, the request is the message, the answer is its acknowledgement, and the caller is the consumer. */
+const FAULTS = {
+  'lost-call': { takes: 'request' },
+  'lost-answer': { takes: 'answer' },
+  'refused-publish': { takes: 'request', refuses: true },
+  'kill-before': { takes: 'request', kills: 'caller' },
+  'kill-caller': { takes: 'answer', kills: 'caller' },
+  /** Its call can be the user's request itself, on the `userLink`. */
+  'restart-callee': { takes: null, kills: 'callee' },
+  'lost-delivery': { takes: 'request' },
+  'lost-ack': { takes: 'answer' },
+  'kill-before-ack': { takes: 'answer', kills: 'caller' },
+  /** The delivery is held back, so the broker still has the message. */
+  'restart-broker': { takes: 'request', kills: 'callee' },
+} as const satisfies Record<string, CallFault>
+
+export type CallFaultKind = keyof typeof FAULTS
+export const CALL_FAULTS = Object.keys(FAULTS) as [CallFaultKind, ...CallFaultKind[]]
+
+export const callFault = (kind: CallFaultKind): CallFault => FAULTS[kind]
+
+/** Whether a fault loses a call or an answer, so that `as` says what the caller notices. */
+export const isLoss = (kind: CallFaultKind): boolean => !callFault(kind).kills && !callFault(kind).refuses
 
 /** What the caller notices of a lost call or answer. With `silence`, it waits for its own timeout. */
 export const LOSSES = ['reset', 'silence'] as const
@@ -57,8 +80,14 @@ export const calleeOf = (link: string): string => link.split('->')[1]!
 export const userLink = (service: string): string => `user->${service}`
 
 /** Returns the service that a fault kills; null = it kills none. */
-export const victimOf = ({ fault, link }: Pick<FaultOnCall, 'fault' | 'link'>): string | null =>
-  fault === 'kill-caller' ? callerOf(link) : fault === 'restart-callee' ? calleeOf(link) : null
+export function victimOf({ fault, link }: Pick<FaultOnCall, 'fault' | 'link'>): string | null {
+  const { kills } = callFault(fault)
+  return kills === undefined ? null : kills === 'caller' ? callerOf(link) : calleeOf(link)
+}
+
+/** Returns the service that a fault restarts once the user has a good answer; null = it restarts none. */
+export const restartedBy = ({ fault, link }: Pick<FaultOnCall, 'fault' | 'link'>): string | null =>
+  callFault(fault).kills === 'callee' ? calleeOf(link) : null
 
 /** Whether the lab has started a service itself, and so may kill it. */
 export const canKill = (

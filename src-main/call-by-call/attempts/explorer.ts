@@ -2,9 +2,10 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { type CallByCall, victimOf } from '@shared/call-by-call/settings'
+import { type CallByCall, calleeOf, type FaultOnCall, restartedBy, victimOf } from '@shared/call-by-call/settings'
 import type { NamedWorkload } from '@shared/descriptions/named/request'
 import type { Plan } from '@shared/plan/plan'
+import { linkNames } from '@shared/plan/topology/services'
 import type { Attempt, AttemptOrder, IdleAttempt, RequestAttempt, RequestOrder, Try } from '@shared/run/records/attempt'
 import type { Footprint } from '../search/footprint'
 import { describeUnrest } from '../search/rest'
@@ -113,7 +114,7 @@ export class Explorer {
     workedAt.set(order.request, nodes.startCount)
     const tries = await this.send(order)
     const crashed = nodes.takeCrashed()
-    const broken = tries.faults.flatMap(({ isHit, link }) => (isHit ? link : []))
+    const broken = [...new Set(tries.faults.flatMap((fault) => (fault.isHit ? this.linksBrokenBy(fault) : [])))]
     const last = tries.again ?? tries.first
     const wasKilled = tries.faults.some(({ killed }) => killed)
     // Only a request that was sent after a restart shows that its session has survived.
@@ -123,6 +124,11 @@ export class Explorer {
     const checked = !isHealthy && { recovery: await this.recover(order.request, broken) }
     workedAt.set(order.request, nodes.startCount)
     return { ...order, ...tries, ...checked, crashed: [...new Set([...crashed, ...nodes.takeCrashed()])] }
+  }
+
+  /** A restart ends the connections of all callers. */
+  private linksBrokenBy(fault: FaultOnCall): string[] {
+    return [fault.link, ...linkNames(this.plan.cluster).filter((link) => calleeOf(link) === restartedBy(fault))]
   }
 
   private async send({ request: name, faults, repeat, until, varied }: RequestOrder): Promise<Tries> {
@@ -142,7 +148,12 @@ export class Explorer {
         const unrest = unrestOf(sent)
         return unrest === null || (until === 'quiet' && this.lasting.has(keyOf(unrest)))
       }
-      const tried = await observer.try(request, { ...order, until, views, ...(footprint && { isAtRest }) })
+      const tried = await observer.try(request, {
+        ...order,
+        until,
+        views,
+        ...(footprint && { isAtRest, usual: footprint.calls }),
+      })
       const { watchedMs, isQuiet, views: asked = [] } = tried.sent
       if (faults.length === 0 || watchedMs < this.section.settleMs || !isQuiet) return tried
       // The stores are waited for first, and then each reading request in turn.
@@ -186,7 +197,7 @@ export class Explorer {
     const usual = usualLinks(this.observer.paceOf(request))
     const works = (link: string): boolean => {
       const last = calls.findLast((call) => call.link === link && call.nth !== undefined && call.ending !== 'open')
-      return last?.ending === 'answered' && last.hitBy === undefined
+      return (last?.ending === 'answered' || last?.ending === 'sent') && last.hitBy === undefined
     }
     return answer.outcome === 'ok' && isQuiet && broken.every((link) => !usual.has(link) || works(link))
   }

@@ -2,7 +2,7 @@
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { callerOf } from '@shared/call-by-call/settings'
-import { serviceOf } from '@shared/plan/topology/services'
+import { linkNames, serviceOf } from '@shared/plan/topology/services'
 import type { Cluster } from '../../cluster/cluster'
 import { logTail } from '../../lab/processes/logs'
 
@@ -79,7 +79,8 @@ export class Nodes {
       )
     if (away().length === 0) return false
     const deadlineMs = performance.now() + this.cluster.system.readiness.withinMs
-    while (!this.halt.reason && away().length > 0) await Promise.all(away().map(({ id }) => this.start(id, deadlineMs)))
+    while (!this.halt.reason && away().length > 0)
+      await Promise.all(this.firstToStart(away().map(({ id }) => id)).map((id) => this.start(id, deadlineMs)))
     return true
   }
 
@@ -96,6 +97,16 @@ export class Nodes {
       const life = this.cluster.node(id).lives.list.findLast(({ startedNs }) => startedNs <= atNs)
       return life !== undefined && atNs < (life.readyNs ?? Infinity)
     })
+
+  /** Returns the nodes that call none of the others. A consumer may exit at once while its broker is down. */
+  private firstToStart(ids: readonly string[]): readonly string[] {
+    const { settings } = this.cluster
+    const links = new Set(linkNames(settings))
+    const calls = (id: string, other: string): boolean =>
+      links.has(`${serviceOf(settings, id)!.name}->${serviceOf(settings, other)!.name}`)
+    const independent = ids.filter((id) => !ids.some((other) => calls(id, other)))
+    return independent.length > 0 ? independent : ids
+  }
 
   private async start(id: string, deadlineMs: number): Promise<void> {
     const { cluster, halt } = this

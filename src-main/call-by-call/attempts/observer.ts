@@ -1,9 +1,18 @@
 /** Watches the links and the data: while the system is idle, or during one try of a request with its faults. */
-import type { CallByCall, FaultOnCall } from '@shared/call-by-call/settings'
+import { type CallByCall, callerOf, type FaultOnCall } from '@shared/call-by-call/settings'
 import { linkNames } from '@shared/plan/topology/services'
 import type { Committed } from '@shared/call-by-call/data/writes'
-import type { IdleAttempt, Observation, RequestOrder, SeenAnswer, TriedFault, Try } from '@shared/run/records/attempt'
+import type {
+  IdleAttempt,
+  Observation,
+  RequestOrder,
+  SeenAnswer,
+  SeenCall,
+  TriedFault,
+  Try,
+} from '@shared/run/records/attempt'
 import { backgroundOf } from '../search/background'
+import { hasStayedAway, linksAwaitingMessages } from '../search/messages'
 import type { HeldRequest, HeldView, ViewAnswer } from '../../load/named/sender'
 import type { Cluster } from '../../cluster/cluster'
 import { withoutSecrets } from '../../lab/processes/logs'
@@ -39,6 +48,8 @@ export interface TryOrder {
   role: 'first' | 'repeat' | 'varied' | 'aside'
   /** Whether the data shows that the work is over. Until then the try is watched on, for at most `settleMs` */
   isAtRest?: ((sent: Try) => boolean) | undefined
+  /** the calls that the request makes without a fault, once they are known */
+  usual?: readonly SeenCall[]
   /** the reading requests to ask afterwards */
   views?: Views | undefined
 }
@@ -131,7 +142,7 @@ export class Observer {
 
   private async watch(request: Sendable, order: TryOrder) {
     const { halt, nodes, section } = this
-    const { faults = [], until, role, isAtRest } = order
+    const { faults = [], until, role, isAtRest, usual = [] } = order
     await nodes.bringBack()
     const readings: Committed[] = []
     const read = async (): Promise<DataSeen> => {
@@ -143,7 +154,6 @@ export class Observer {
     using window = await this.open(faults)
     const answer = await request.send(section.timeoutMs)
     const isOk = answer.outcome === 'ok'
-    if (isOk) window.restartCallees()
     const isPlain = isOk && faults.length === 0 && (role === 'first' || role === 'aside')
     const knowledge = this.knowledgeOf(request.name)
     const answeredMs = window.nowMs()
@@ -177,14 +187,23 @@ export class Observer {
     // The end of a silence resets its connection, and the caller may act on that.
     if (hits.some(({ isHit, as }) => isHit && as === 'silence')) after = await watchFrom(window.nowMs())
     else if (hits.some(({ killed }) => killed)) await watching.look() // only now has the tap recorded the held call
-    const sent = sentWith(after ?? (await read()), after !== null)
+    // A message that waits for its consumer is not lost, and must not arrive during a later attempt.
+    const awaiting = linksAwaitingMessages(moment, usual)
+    const notReconnected = awaiting.filter((link) => hasStayedAway(link, moment.calls)).map(callerOf)
+    for (const node of nodes.callersOf(awaiting)) nodes.kill(node)
+    if (awaiting.length > 0) after = await watchFrom(window.nowMs())
+    const sent = {
+      ...sentWith(after ?? (await read()), after !== null),
+      ...(notReconnected.length > 0 && { notReconnected }),
+    }
     if (after && isPlain) this.paces.set(request.name, learnedPace(sent, knowledge))
     else if (after) this.abandoned = withAbandoned(moment, knowledge).abandoned
     return { sent, faults: hits, settledMs: settledMs() }
   }
 
-  /** Brings back the nodes that are down, and asks the taps. */
+  /** Restarts what the faults name, brings back the nodes that are down, and asks the taps. */
   private async look(window: TimeWindow, last: Moment): Promise<Moment> {
+    if (last.isOk) window.restartCallees()
     const restartedMs = (await this.nodes.bringBack()) ? window.nowMs() : last.restartedMs
     const nowMs = window.nowMs()
     const calls = await window.look()

@@ -1,4 +1,5 @@
 /** Turns what the taps report into the calls of an attempt: named without values, numbered, and on its time axis. */
+import { restartedBy } from '@shared/call-by-call/settings'
 import type { SeenCall, TriedFault } from '@shared/run/records/attempt'
 import type { CallFacts, LinkCall } from '@shared/run/records/calls'
 import type { Background } from '../search/background'
@@ -60,7 +61,7 @@ export function withKilledCallers(
   let { calls, open } = watched
   for (const { id, atNs } of watched.hits) {
     const { killed, link, call: name } = faults[Number(id)]!
-    if (!killed) continue
+    if (!killed || restartedBy(faults[Number(id)]!) !== null) continue
     const isHeld = (one: WatchedCalls['open'][number]): boolean =>
       one.link === link && one.atNs <= atNs && names.of(one.request ?? '') === name
     const held = calls.find(({ fault }) => fault === id) ?? open.findLast(isHeld)

@@ -1,5 +1,5 @@
 /** The time in which an attempt watches the links, from arming its faults to the last look. */
-import { calleeOf, type FaultOnCall } from '@shared/call-by-call/settings'
+import { callFault, type FaultOnCall, restartedBy } from '@shared/call-by-call/settings'
 import type { Observation, SeenCall, TriedFault } from '@shared/run/records/attempt'
 import type { Background } from '../search/background'
 import { nameKey } from '../search/calls'
@@ -41,13 +41,15 @@ export class TimeWindow implements Disposable {
   static async open(setting: Setting, faults: readonly FaultOnCall[]): Promise<TimeWindow> {
     const { cluster, nodes } = setting
     const tried = faults.map((fault): TriedFault => ({ ...fault, isHit: false }))
-    const needsTap = ({ fault, link }: FaultOnCall): boolean =>
-      fault === 'kill-caller' ? nodes.callersOf([link]).length > 0 : fault !== 'restart-callee'
+    const needsTap = ({ fault, link }: FaultOnCall): boolean => {
+      const { takes, kills } = callFault(fault)
+      return takes !== null && (kills !== 'caller' || nodes.callersOf([link]).length > 0)
+    }
     const armed = faults.flatMap((fault, index) => (needsTap(fault) ? armedFault(fault, index, setting) : []))
     const onHit = ({ id, caller }: ArmedHit): void => {
       const fault = tried[Number(id)]!
       fault.isHit = true
-      if (fault.fault !== 'kill-caller') return
+      if (callFault(fault.fault).kills !== 'caller') return
       fault.killed = [caller]
       nodes.kill(caller)
     }
@@ -59,11 +61,13 @@ export class TimeWindow implements Disposable {
     return rounded(this.setting.cluster.clock.nowNs() - this.openedNs)
   }
 
-  /** Kills the services that are to be restarted once the user has a good answer. */
+  /** Kills the services that are to be restarted, unless their faults still wait for a call. The user has a good answer. */
   restartCallees(): void {
     const { nodes } = this.setting
-    for (const fault of this.faults.filter((one) => one.fault === 'restart-callee')) {
-      fault.killed = nodes.ofServices([calleeOf(fault.link)])
+    for (const fault of this.faults) {
+      const service = restartedBy(fault)
+      if (service === null || fault.killed || (callFault(fault.fault).takes !== null && !fault.isHit)) continue
+      fault.killed = nodes.ofServices([service])
       fault.isHit = fault.killed.length > 0
       for (const node of fault.killed) nodes.kill(node)
     }
@@ -103,17 +107,21 @@ export class TimeWindow implements Disposable {
   }
 }
 
-/** A caller that is to be killed gets no answer, so it can't act on the call however long the kill takes. */
+/** A service that is to be killed gets nothing more, so it can't act on the call however long the kill takes. */
 function armedFault(wanted: FaultOnCall, index: number, { names, background }: Setting): ArmedFault {
   const { link, call, nth, fault, as = 'reset' } = wanted
+  const { takes, kills, refuses } = callFault(fault)
+  const loss = {
+    fault: takes === 'request' ? 'lost-call' : 'lost-answer',
+    values: { as: kills ? 'silence' : as },
+  } as const
   return {
     id: String(index),
     link,
     call: names.inTap(call),
     words: [...names.words],
     nth,
-    fault: fault === 'lost-call' ? fault : 'lost-answer',
-    values: { as: fault === 'kill-caller' ? 'silence' : as },
-    isPoll: fault !== 'lost-call' && background.calls.get(nameKey(wanted))?.isPoll === true,
+    ...(refuses ? { fault: 'database-error' } : loss),
+    isPoll: takes === 'answer' && background.calls.get(nameKey(wanted))?.isPoll === true,
   }
 }

@@ -1,5 +1,5 @@
 /** Says what a recorded call is: whether it arrived, and whether a transaction surrounds it. */
-import { calleeOf, type CallName } from '@shared/call-by-call/settings'
+import { calleeOf, callerOf, type CallName } from '@shared/call-by-call/settings'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { traitsOf } from '@shared/protocols/protocols'
@@ -14,6 +14,19 @@ export const callKey = (call: CallName & { nth?: number | undefined }): string =
 
 /** Whether the called service is an application. Otherwise it is a store. */
 export const callsApplication = ({ protocol }: SeenCall): boolean => traitsOf(protocol).callsApplication
+
+/** Whether a call brings its caller a message, pushed or fetched. */
+export const isDelivery = ({ kind, message }: SeenCall): boolean => kind === 'delivery' && message !== undefined
+
+export const isPublish = ({ kind, message }: SeenCall): boolean => kind !== 'delivery' && message !== undefined
+
+/** Returns the link in the direction in which a call hands work on. A message goes from the broker to its consumer. */
+export const wayOf = (call: SeenCall): string =>
+  isDelivery(call) ? `${calleeOf(call.link)}->${callerOf(call.link)}` : call.link
+
+/** Whether a call may hand work to another service: a message, or a call of an application that isn't known to read. */
+export const handsWorkOn = (call: SeenCall): boolean =>
+  call.message !== undefined || (callsApplication(call) && (call.isChanging === true || call.kind === 'opaque'))
 
 /** Whether the calls to a store show that it has keys, and no tables. */
 export const hasKeys = (store: string, calls: readonly SeenCall[]): boolean =>
@@ -55,7 +68,8 @@ function laterInTransaction(call: SeenCall, calls: readonly SeenCall[]): SeenCal
 }
 
 /** Whether a programmer would look for a call: it does work, or commits some. A read, a `BEGIN` or a ping doesn't. */
-export const isProminent = ({ kind, isChanging }: SeenCall): boolean => isChanging === true || kind === 'delivery'
+export const isProminent = ({ kind, isChanging }: SeenCall): boolean =>
+  isChanging === true || kind === 'delivery' || kind === 'opaque'
 
 /** Shortens the name of a call for a sentence: `INSERT INTO orders`, `SELECT … FROM users`. */
 export function briefName(call: string): string {

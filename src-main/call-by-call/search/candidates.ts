@@ -6,14 +6,26 @@ import {
   type CallByCall,
   type CallFaultKind,
   type FaultOnCall,
+  isLoss,
   userLink,
   victimOf,
 } from '@shared/call-by-call/settings'
 import type { Plan } from '@shared/plan/plan'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { hasFoundWork, ownCalls } from './background'
-import { callKey, callsApplication, commitOf, isInTransaction, nameKey, wasAccepted } from './calls'
+import {
+  callKey,
+  callsApplication,
+  commitOf,
+  isDelivery,
+  isInTransaction,
+  isPublish,
+  nameKey,
+  wasAccepted,
+  wayOf,
+} from './calls'
 import type { Footprint } from './footprint'
+import { isLeftWaiting } from './messages'
 import { isHarmless } from './outcome'
 import { faultsKey, type Trial } from './trial'
 
@@ -39,41 +51,51 @@ export function candidatesOf(trials: readonly Trial[], choosing: Choosing): Faul
 
 /**
  * A kill costs a restart, so it is tried only where work may be left behind: after a call that changes something for
- * good, or that hands a job to a worker. Inside a transaction, a kill does what a lost connection does.
+ * good, or that hands a job to a worker, and before the first change that a consumer makes for a message. Inside a
+ * transaction, a kill does what a lost connection does.
  */
 function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosing: Choosing): FaultOnCall[] {
   const { section, footprint, cluster } = choosing
-  const on = (fault: CallFaultKind, chosen: readonly SeenCall[]): FaultOnCall[] =>
-    chosen.map(({ link, call, nth }) => ({
-      link,
-      call,
-      nth: nth!,
-      fault,
-      ...(section.as !== 'reset' && fault !== 'kill-caller' && { as: section.as }),
-    }))
   // A caller that is starting makes these for itself, and not for the request.
   const calls = made.filter(({ isOfStart }) => !isOfStart)
+  const on = (fault: CallFaultKind, isChosen: (call: SeenCall) => boolean | undefined): FaultOnCall[] =>
+    calls
+      .filter(isChosen)
+      .map(({ link, call, nth }) => ({ link, call, nth: nth!, fault }))
+      .filter((one) => victimOf(one) === null || (footprint.effects.length > 0 && canKill(cluster, victimOf(one)!)))
+      .map((one) => (section.as !== 'reset' && isLoss(fault) ? { ...one, as: section.as } : one))
   const isPoll = (call: SeenCall): boolean => hasFoundWork(call, footprint.background)
-  const killMatters = (call: SeenCall): boolean =>
-    footprint.effects.length > 0 &&
-    canKill(cluster, callerOf(call.link)) &&
-    (isPoll(call) ||
-      ((call.isChanging || footprint.writes.includes(call)) && wasAccepted(call) && !isInTransaction(call, among)))
+  const hasAnswer = ({ ending }: SeenCall): boolean => ending !== 'sent'
+  const isLasting = (call: SeenCall): boolean =>
+    isPoll(call) ||
+    ((call.isChanging || footprint.writes.includes(call)) && wasAccepted(call) && !isInTransaction(call, among))
+  const isAcknowledged = (call: SeenCall): boolean => call.isPushed === true && hasAnswer(call)
+  const firstWork = new Set(footprint.writes.filter(isDelivery).map((delivery) => firstWorkFor(delivery, footprint)))
   return [
     // Before its answer, a poll that will find something can't be told from the others.
-    ...on(
-      'lost-call',
-      calls.filter((call) => !isPoll(call)),
-    ),
-    ...on('lost-answer', calls),
-    ...on('kill-caller', calls.filter(killMatters)),
+    ...on('lost-call', (call) => !call.isPushed && !isPoll(call)),
+    ...on('lost-answer', (call) => !call.isPushed && hasAnswer(call)),
+    ...on('refused-publish', (call) => isPublish(call) && hasAnswer(call)),
+    ...on('lost-delivery', ({ isPushed }) => isPushed),
+    ...on('lost-ack', isAcknowledged),
+    ...on('kill-before', (call) => firstWork.has(call)),
+    ...on('kill-caller', (call) => !call.isPushed && hasAnswer(call) && isLasting(call)),
+    ...on('kill-before-ack', isAcknowledged),
+    ...on('restart-broker', (call) => isAcknowledged(call) && footprint.calls.includes(call)),
   ]
 }
 
-/** Restarts each application that has confirmed a change, if a reading request can show that it has forgotten it. */
+const firstWorkFor = (delivery: SeenCall, { writes }: Footprint): SeenCall | undefined =>
+  writes.slice(writes.indexOf(delivery) + 1).find((call) => callerOf(wayOf(call)) === callerOf(delivery.link))
+
+/**
+ * Restarts each application that has confirmed a change, and each broker in which a message is left waiting, if a
+ * reading request can show that it has forgotten it.
+ */
 function restartsOf({ request, footprint, cluster }: Choosing): FaultOnCall[] {
   if (footprint.views.length === 0) return []
-  const calls = [{ link: userLink(request.to!), call: request.name }, ...footprint.writes.filter(callsApplication)]
+  const keeping = footprint.writes.filter((call) => callsApplication(call) || isLeftWaiting(call, footprint.calls))
+  const calls = [{ link: userLink(request.to!), call: request.name }, ...keeping]
   return [...Map.groupBy(calls, ({ link }) => calleeOf(link))].flatMap(([service, [first]]) =>
     canKill(cluster, service) ? { link: first!.link, call: first!.call, nth: 1, fault: 'restart-callee' } : [],
   )
@@ -86,6 +108,8 @@ function restartsOf({ request, footprint, cluster }: Choosing): FaultOnCall[] {
 function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] {
   const pairs = new Map<string, FaultOnCall[]>()
   const usual = new Set(choosing.footprint.calls.map(callKey))
+  const opaqueWrites = new Set(choosing.footprint.writes.filter(({ kind }) => kind === 'opaque').map(nameKey))
+  const mayChange = (call: SeenCall): boolean => call.isChanging === true || opaqueWrites.has(nameKey(call))
   for (const { faults, attempts, state } of trials) {
     const [first] = faults
     // After a kill, the new calls are those of the start.
@@ -100,10 +124,10 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
     const chosen = new Set([retry, ...oneForEachTransaction(unusual, calls)])
     const added = later.filter((call) => chosen.has(call))
     for (const second of faultsOn(added, calls, choosing)) {
-      const isChanging = added.some((call) => callKey(call) === callKey(second) && call.isChanging)
+      const isChanging = added.some((call) => callKey(call) === callKey(second) && mayChange(call))
       if (!isChanging && second.fault !== 'lost-call') continue
       // What a second fault does depends on the first one only if that has changed something.
-      const key = `${isChanging && hit!.isChanging ? first!.fault : ''} ${faultsKey([second])}`
+      const key = `${isChanging && mayChange(hit!) ? first!.fault : ''} ${faultsKey([second])}`
       if (!pairs.has(key)) pairs.set(key, [first!, second])
     }
   }

@@ -2,13 +2,14 @@
  * Says which suspicions come from one bug. Many faults lead to the same result, and one bug can have several results.
  * Each result is confirmed by itself; only then are results joined into a finding.
  */
-import { calleeOf, callerOf, victimOf } from '@shared/call-by-call/settings'
+import { calleeOf, callerOf, restartedBy, victimOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
 import { callsApplication, isInTransaction, isProminent, nameKey, wasAccepted, wasCommitted } from './calls'
 import { effectKey } from './columns'
 import type { Footprint } from './footprint'
+import { explainLoss, type LostMessage } from './messages'
 import type { Suspicion } from './suspicion'
 
 /** What the records say about the origin of a suspicion. */
@@ -20,6 +21,8 @@ export interface SuspicionOrigin {
   resent: SeenCall | null
   /** if something is half done: the store in which only the first of several writes in a row were made */
   tornIn: string | null
+  /** if something is lost: what the wire shows about its message */
+  lostMessage: LostMessage[]
   /** the `effectKey` of what is missing */
   missing: string[]
   /** a programmer would look for the broken call */
@@ -35,12 +38,13 @@ export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): 
   const { kind, faults, isByRepeat, differences } = suspicion
   const last = faults.at(-1)!
   const hit = sent.calls.findLast(({ hitBy }) => hitBy !== undefined)
-  const service = hit ? callerOf(outermostFailure(hit, sent.calls).link) : (victimOf(last) ?? callerOf(last.link))
+  const service = restartedBy(last) ?? callerOf((hit ? outermostFailure(hit, sent.calls) : last).link)
   return {
     service,
     isKilled: victimOf(last) === service,
     resent: kind === 'done-twice' && !isByRepeat ? (resentCalls(sent, footprint)[0]?.call ?? null) : null,
     tornIn: kind === 'half-done' ? tornStore(suspicion, sent, footprint) : null,
+    lostMessage: kind === 'lost' && !isByRepeat ? explainLoss(faults, sent) : [],
     missing: differences.filter(({ count, expected }) => count < expected).map(effectKey),
     isProminent: hit === undefined || isProminent(hit),
   }
@@ -50,11 +54,11 @@ export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): 
 export function resultKey({ suspicion, cause }: Caused, sent: Try): string {
   const { kind, isByRepeat, subjects, lacking, question, intended } = suspicion
   if (question) return JSON.stringify(question.entry)
-  const { service, isKilled, resent, tornIn, missing } = cause
+  const { service, isKilled, resent, tornIn, missing, lostMessage } = cause
   const what = {
     'done-twice': [isByRepeat ? '' : resent ? nameKey(resent) : service, subjects.map(effectKey)],
     // A retry in memory fixes a loss after an error, but not one after a kill.
-    lost: [service, missing, isKilled],
+    lost: [service, missing, isKilled, lostMessage],
     'half-done': [service, tornIn, missing],
     'wrong-answer': [service, sent.answer.status, lacking],
   }[kind]
@@ -85,12 +89,16 @@ export function byBug<T extends Caused>(results: readonly T[], isIdempotent: boo
 function belongsTo(group: readonly Caused[], result: Caused, isIdempotent: boolean): boolean {
   const [first, { suspicion, cause }] = [group[0]!, result]
   if (first.suspicion.question || suspicion.question || first.suspicion.intended !== suspicion.intended) return false
+  // Whoever sends a message again, its consumer has to cope with that.
+  const retryOf = (call: SeenCall): string => (call.message ? '' : nameKey(call))
   const isOtherRetry = ({ cause: { resent } }: Caused): boolean =>
-    resent !== null && cause.resent !== null && nameKey(resent) !== nameKey(cause.resent)
+    resent !== null && cause.resent !== null && retryOf(resent) !== retryOf(cause.resent)
   if (group.some(isOtherRetry)) return false
   if (suspicion.kind === 'done-twice') return group.some((other) => hasSameRemedy(other, result, isIdempotent))
   if (first.cause.service !== cause.service || first.cause.tornIn !== cause.tornIn) return false
   if (cause.tornIn !== null) return true
+  // A service that consumes one message and publishes another can lose each in its own way.
+  if (new Set([...group, result].flatMap((one) => one.cause.lostMessage[0]?.why ?? [])).size > 1) return false
   const isUnfinished = (one: Caused): boolean => one.suspicion.kind === 'lost' || one.suspicion.kind === 'half-done'
   if (!isUnfinished(first) || !isUnfinished(result)) return false
   const hasLess = (other: Caused): boolean => other.cause.missing.every((key) => cause.missing.includes(key))
@@ -117,6 +125,7 @@ const byClarity = (a: Caused, b: Caused): number =>
   a.suspicion.faults.length - b.suspicion.faults.length ||
   FINDING_KINDS.indexOf(a.suspicion.kind) - FINDING_KINDS.indexOf(b.suspicion.kind) ||
   Number(a.suspicion.isByRepeat) - Number(b.suspicion.isByRepeat) ||
+  Math.sign(b.cause.lostMessage.length) - Math.sign(a.cause.lostMessage.length) ||
   Number(b.cause.isProminent) - Number(a.cause.isProminent) ||
   Number(b.cause.isKilled) - Number(a.cause.isKilled)
 

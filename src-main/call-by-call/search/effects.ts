@@ -2,7 +2,7 @@
 import type { Effect } from '@shared/call-by-call/effects'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Observation, SeenCall } from '@shared/run/records/attempt'
-import { callsApplication, nameKey, wasAccepted } from './calls'
+import { handsWorkOn, nameKey, wasAccepted, wayOf } from './calls'
 import { type Cell, cellsByPlace, type Column, effectKey, type Place, type Sent, timesChanged } from './columns'
 import { type CallFields, timesActed } from './repeats'
 
@@ -52,15 +52,19 @@ function columnEffect(cells: readonly Cell[], column: Column | undefined): Effec
 }
 
 export function callEffects(tries: readonly Observation[], fields: CallFields, bound: 'atLeast' | 'atMost'): Effect[] {
-  const isEffect = (call: SeenCall): boolean => callsApplication(call) && call.isChanging === true && wasAccepted(call)
+  const isEffect = (call: SeenCall): boolean => handsWorkOn(call) && wasAccepted(call)
   const accepted = tries.flatMap(({ calls }) => calls.filter(isEffect))
   return [...Map.groupBy(accepted, nameKey).values()].map((same) => ({
     kind: 'calls',
-    at: same[0]!.link,
+    at: wayOf(same[0]!),
     name: same[0]!.call,
     count: timesActed(same, fields)[bound],
   }))
 }
+
+/** Returns the first of the calls that an effect counts; undefined = it counts none of them. */
+export const callCountedBy = ({ kind, at, name }: Place, calls: readonly SeenCall[]): SeenCall | undefined =>
+  kind === 'calls' ? calls.find((call) => wayOf(call) === at && call.call === name) : undefined
 
 const summed = (effects: readonly Effect[]): Effect[] =>
   [...Map.groupBy(effects, effectKey).values()].map((same) => ({

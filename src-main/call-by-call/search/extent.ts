@@ -26,7 +26,7 @@ const ACCEPTED = 202
 
 /** Whether the effect may also be missing. With another doubt, only more of it, or it alone, may be harmless. */
 const isDispensable = (doubt: Doubt | undefined): boolean =>
-  doubt === 'expiring' || doubt === 'read' || doubt === 'content'
+  doubt === 'expiring' || doubt === 'read' || doubt === 'content' || doubt === 'opaque'
 
 /** 202 promises that the work will be done, even where the request expects another status. */
 export const isSuccess = ({ outcome, status }: SeenAnswer): boolean => outcome === 'ok' || status === ACCEPTED

@@ -61,7 +61,7 @@ function findingOf(id: string, { request, results }: Bug, alsoIn: string[]): Eff
   const { kind, faults, differences, intended } = suspicion
   const attempt = shownBy.at(-1)!
   const doubts = doubtsAbout(suspicion, attempt.first!, footprint)
-  const isRisk = doubts.length > 0 || suspicion.question !== undefined
+  const isRisk = doubts.length > 0 || suspicion.question !== undefined || shown.cause.lostMessage[0]?.why === 'rejected'
   const keys = new Set(results.map(({ key }) => key))
   const alsoKinds = [...new Set(results.map((one) => one.suspicion.kind))].filter((other) => other !== kind)
   return {
@@ -69,7 +69,7 @@ function findingOf(id: string, { request, results }: Bug, alsoIn: string[]): Eff
     kind,
     request: request.name,
     certainty: isRisk ? 'risk' : 'fact',
-    ...sentencesOf({ results, doubts, alsoIn }, footprint),
+    ...sentencesOf({ results, doubts, isRisk, alsoIn }, footprint),
     faults,
     also: request.trials.flatMap((one) =>
       one !== shown && 'key' in one && keys.has(one.key) ? [one.suspicion.faults] : [],
@@ -106,6 +106,9 @@ export function shownSending(sent: Try, faults: readonly FaultOnCall[], footprin
         ...(facts.isChanging && { changing: true }),
         ...(facts.kind === 'housekeeping' && { housekeeping: true }),
         ...(facts.kind === 'transaction' && { transaction: true }),
+        ...(facts.isPushed && { pushed: true }),
+        ...(ending === 'sent' && { one_way: true }),
+        ...(facts.message?.isRedelivered && { redelivered: true }),
         ...(error !== undefined && { status: error }),
         ...(hitBy !== undefined && faults[hitBy] && { fault: faults[hitBy].fault }),
       })),

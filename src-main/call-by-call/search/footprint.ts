@@ -7,9 +7,9 @@ import type { Effect } from '@shared/call-by-call/effects'
 import type { RequestAttempt, RequestOrder, SeenCall, Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import { type Background, ownCalls } from './background'
-import { callKey, callsApplication, isCommit, isInTransaction } from './calls'
+import { callKey, handsWorkOn, isCommit, isDelivery, isInTransaction, nameKey, wayOf } from './calls'
 import { cellsOf, effectKey, learnColumns } from './columns'
-import { countIn, dataEffects, effectsOf, type Scale, UNLEARNED } from './effects'
+import { callCountedBy, countIn, dataEffects, effectsOf, type Scale, UNLEARNED } from './effects'
 import {
   doubtAbout,
   expires,
@@ -30,7 +30,7 @@ export interface Footprint extends Scale {
   background: Background
   /** the calls that each try without a fault has made, in the order of the example */
   calls: SeenCall[]
-  /** those of them that may write. A `SELECT` can, through a function */
+  /** those of them that may write. A `SELECT` can, through a function, and so can any call of gRPC */
   writes: SeenCall[]
   effects: Effect[]
   /** by `effectKey`: why a difference in it is only a question */
@@ -120,11 +120,13 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
     return { effect, why: whyIncidental(effect, sample) ?? (isSteady ? null : ('unsteady' as const)) }
   })
   const steady = judged.filter(({ why }) => why === null).map(({ effect }) => effect)
-  const writes = writingCalls(calls, tries)
+  const ofReads = judged.flatMap(({ effect, why }) => (why === 'read' && callCountedBy(effect, calls)) || [])
+  const writes = writingCalls(calls, tries, new Set(ofReads.map(nameKey)))
+  const isStandIn = (effect: Effect): boolean => isEvidence(effect, steady, { calls, writes, example })
   const shown = steady.filter((effect) => effect.kind === 'shown' && isTelling(effect, sample))
   const views = [...new Set(shown.map(({ at }) => at))].slice(0, VIEWS_MAX)
   const effects = [
-    ...steady.filter((effect) => effect.kind !== 'shown' && isEvidence(effect, steady, writes)),
+    ...steady.filter((effect) => effect.kind !== 'shown' && isStandIn(effect)),
     ...shown.filter(({ at }) => views.includes(at)),
   ]
   const touched = cellsOf([example]).flatMap(({ sort, place }) => (sort === 'time' ? { ...place, count: 1 } : []))
@@ -138,7 +140,9 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
       }),
     ),
     ignored: [
-      ...judged.flatMap(({ effect, why }) => (why === null || effect.kind === 'shown' ? [] : { effect, why })),
+      ...judged.flatMap(({ effect, why }) =>
+        why === null || effect.kind === 'shown' || (why === 'opaque' && !isStandIn(effect)) ? [] : { effect, why },
+      ),
       ...[...Map.groupBy(shown, ({ at }) => at).keys()]
         .slice(VIEWS_MAX)
         .map((at) => ({ effect: { kind: 'shown' as const, at, name: '', count: 1 }, why: 'unasked' as const })),
@@ -158,8 +162,12 @@ const distinct = (effects: readonly Effect[]): Effect[] => [
   ...new Map(effects.map((effect) => [effectKey(effect), effect])).values(),
 ]
 
-/** If a store commits more often than the calls ask it to, any read outside a transaction may be the one that writes. */
-function writingCalls(calls: readonly SeenCall[], tries: readonly Try[]): SeenCall[] {
+/**
+ * If a store commits more often than the calls ask it to, any read outside a transaction may be the one that writes.
+ *
+ * @param ofReads the `nameKey` of the calls that reading requests make too
+ */
+function writingCalls(calls: readonly SeenCall[], tries: readonly Try[], ofReads: ReadonlySet<string>): SeenCall[] {
   const isAlone = (call: SeenCall): boolean => !isInTransaction(call, calls)
   const hasHiddenWrites = (store: string): boolean => {
     const asked = calls.filter((call) => calleeOf(call.link) === store && call.isChanging && isAlone(call))
@@ -168,7 +176,8 @@ function writingCalls(calls: readonly SeenCall[], tries: readonly Try[]): SeenCa
   const isSilentTransaction = (call: SeenCall): boolean =>
     calls.every((one) => one.link !== call.link || !one.isChanging || isCommit(one))
   return calls.filter((call) => {
-    if (call.isChanging || call.kind !== 'read') return call.isChanging
+    if (call.kind === 'opaque') return !ofReads.has(nameKey(call))
+    if (call.isChanging || call.kind !== 'read') return call.isChanging || isDelivery(call)
     const store = calleeOf(call.link)
     return isAlone(call)
       ? hasHiddenWrites(store)
@@ -202,13 +211,22 @@ export function inProgress(controls: readonly Try[], footprint: Footprint): Set<
 }
 
 /**
- * A call counts only where nothing better is known. If the called service goes on to change a store or another service,
- * that shows what the call has done.
+ * A call counts only where nothing better is known. If its receiver goes on to change a store or another service, that
+ * shows what the call has done. An opaque call has only read if its receiver has used a store, and left it as it was.
  */
-function isEvidence({ kind, at, name }: Effect, steady: readonly Effect[], writes: readonly SeenCall[]): boolean {
-  if (kind !== 'calls') return true
-  const later = writes.slice(writes.findIndex(({ link, call }) => link === at && call === name) + 1)
+function isEvidence(
+  effect: Effect,
+  steady: readonly Effect[],
+  { calls, writes, example }: Pick<Footprint, 'calls' | 'writes' | 'example'>,
+): boolean {
+  if (effect.kind !== 'calls') return true
+  const counted = callCountedBy(effect, calls)
+  const further = calls
+    .slice(counted ? calls.indexOf(counted) + 1 : 0)
+    .filter((call) => callerOf(wayOf(call)) === calleeOf(effect.at))
+  if (counted?.kind === 'opaque' && further.some(({ link }) => example.stores.includes(calleeOf(link)))) return false
   const leadsToEffect = (call: SeenCall): boolean =>
-    callsApplication(call) || steady.some((one) => one.kind !== 'shown' && one.at === calleeOf(call.link))
-  return !later.some((call) => callerOf(call.link) === calleeOf(at) && leadsToEffect(call))
+    (handsWorkOn(call) && call.kind !== 'opaque') ||
+    steady.some((one) => one.kind !== 'shown' && (one.at === calleeOf(call.link) || callCountedBy(one, [call])))
+  return !further.some((call) => writes.includes(call) && leadsToEffect(call))
 }

@@ -7,20 +7,21 @@ import type { Effect } from '@shared/call-by-call/effects'
 import type { Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import type { Background } from './background'
-import { nameKey } from './calls'
+import { isDelivery, nameKey } from './calls'
 import { type Column, effectKey, FOUND, mentionedField, REFUSED } from './columns'
-import type { Scale } from './effects'
-import { createsSomething } from './repeats'
+import { callCountedBy, type Scale } from './effects'
+import { createsSomething, returnsNothing } from './repeats'
 
 /**
  * - `moving`: it also changes without a request.
  * - `read`: a request that only reads causes it too.
  * - `expiring`: a read has left keys with a time to live, as in a cache.
  * - `touched`: it is a time, which gets a later one.
+ * - `opaque`: a call that may only read has the same answer each time, and nothing else shows an effect.
  * - `unsteady`: it differs from one request to the next.
  * - `unasked`: it shows in a further reading request, which is not sent.
  */
-export type Incidental = 'moving' | 'read' | 'expiring' | 'touched' | 'unsteady' | 'unasked'
+export type Incidental = 'moving' | 'read' | 'expiring' | 'touched' | 'opaque' | 'unsteady' | 'unasked'
 
 export interface Surroundings {
   background: Background
@@ -41,10 +42,13 @@ export type Sample = Surroundings &
 /** Returns why an effect of a request without faults is incidental; null = it isn't. */
 export function whyIncidental(effect: Effect, sample: Sample): Incidental | null {
   const { background, ofReads, isRead, fields } = sample
-  const [key, call] = [effectKey(effect), { link: effect.at, call: effect.name }]
-  if (effect.kind === 'calls' ? background.calls.has(nameKey(call)) : background.moving.has(key)) return 'moving'
+  const [key, call] = [effectKey(effect), callCountedBy(effect, sample.example.calls)]
+  if (call ? background.calls.has(nameKey(call)) : background.moving.has(key)) return 'moving'
   if (isAmount(sample.columns.get(key))) return null
-  if (ofReads.has(key) || (isRead && effect.kind === 'calls' && !createsSomething(call, fields))) return 'read'
+  const isOpaque = call?.kind === 'opaque'
+  if (ofReads.has(key) || (isRead && call && (isOpaque || !createsSomething(call, fields)))) return 'read'
+  // A method that returns nothing is called for its effect.
+  if (isOpaque && !createsSomething(call, fields) && !returnsNothing(call)) return 'opaque'
   return isRead && expires(effect, sample.example) ? 'expiring' : null
 }
 
@@ -55,7 +59,7 @@ export function whyIncidental(effect: Effect, sample: Sample): Incidental | null
  */
 export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sample): Doubt | null {
   const { example, columns, fields, isRead, isIdempotent } = sample
-  const { kind, at, name } = effect
+  const { kind, at } = effect
   const column = columns.get(effectKey(effect))
   const stored = all.flatMap((one) => (one.kind !== 'shown' && columns.get(effectKey(one))) || [])
   if (isAmount(column)) return null
@@ -67,9 +71,11 @@ export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sampl
   if (column?.meaning === 'varies') return 'varies'
   if (column?.value === SOME_TIME) return 'time'
   if (kind === 'calls') {
-    const call = example.calls.find((one) => one.link === at && one.call === name)
+    const call = callCountedBy(effect, example.calls)
+    if (call?.kind === 'opaque') return 'opaque'
     const mayStoreNothing = call?.fingerprints && call.keyHash === undefined && !createsSomething(call, fields)
-    return mayStoreNothing ? 'calls' : null
+    // A consumer may recognize a message that it has had before.
+    return mayStoreNothing || (call && isDelivery(call)) ? 'calls' : null
   }
   const isOverwrite = isIdempotent && sample.overwrites && !stored.some(isAmount)
   return kind === 'added' && isOverwrite ? 'history' : null

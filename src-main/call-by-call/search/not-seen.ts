@@ -7,7 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'
-import { briefName, callsApplication } from './calls'
+import { briefName, handsWorkOn } from './calls'
 import { effectKey } from './columns'
 import { isRowUpdate, nameOf } from './effects'
 import { isShown } from './extent'
@@ -42,7 +42,7 @@ export function listGaps(
   const footprints = requests.flatMap(({ footprint }) => footprint ?? [])
   const unreadStores = footprints.flatMap(({ calls, example }) =>
     calls
-      .filter((call) => !callsApplication(call) && call.isChanging)
+      .filter((call) => call.isChanging && !handsWorkOn(call))
       .map(({ link }) => calleeOf(link))
       .filter((store) => !example.stores.includes(store) && !example.unseen.some((one) => one.store === store)),
   )
@@ -69,12 +69,14 @@ export function listGaps(
   ]
   const reasons = new Set(footprints.flatMap(({ ignored }) => ignored.map(({ why }) => why)))
   const crashed = attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.crashed : []))
+  const away = attempts.flatMap((attempt) => (attempt.kind === 'request' && attempt.first?.notReconnected) || [])
   const all = [
     ...requests.flatMap((request) => ofRequest(request, plan)),
     ...blindSpots.map(({ sentence }) => sentence),
     ...named(counted, say.onlyCalls),
     ...unseen.filter(isCounted).map(unseenSentence),
     ...[...reasons].flatMap((why) => named(ignoredAs(why, footprints), say.ignored[why])),
+    ...named(away, say.notReconnected),
     ...named(crashed, say.crashed),
   ]
   // Several requests can have the same gap, such as a table that can't be read.

@@ -89,6 +89,10 @@ export function timesActed(accepted: readonly SeenCall[], fields: CallFields): {
 export const createsSomething = (call: CallName, fields: CallFields): boolean =>
   learnedOf(call, fields).made.some(showsAction)
 
+/** Whether the answer to a call has no content. */
+export const returnsNothing = ({ fingerprints }: SeenCall): boolean =>
+  fingerprints?.answer !== undefined && Object.keys(fingerprints.answer).length === 0
+
 /** Says how a retry differs from the call that it repeats. */
 export function compareTries(call: SeenCall, retry: SeenCall, fields: CallFields): ComparedTries {
   const learned = learnedOf(call, fields)

@@ -7,6 +7,7 @@ import type { Try } from '@shared/run/records/attempt'
 import { effectKey } from './columns'
 import { extentOf, isSuccess } from './extent'
 import { type Footprint, leftOver } from './footprint'
+import { linksAwaitingMessages } from './messages'
 
 /**
  * Returns what may still change; null = the request is done, or has failed without a trace. If the same has once lasted
@@ -21,8 +22,9 @@ export function describeUnrest(tries: readonly Try[], footprint: Footprint): str
   // If a request works on after its links have become quiet, it may also begin to work then.
   const hasFailed =
     !isSuccess(last.answer) && footprint.until === 'quiet' && extentOf([last], footprint).present.length === 0
-  if (waiting.length === 0 && (missing.length === 0 || hasFailed)) return null
+  const awaiting = linksAwaitingMessages(last, footprint.calls)
+  if (waiting.length + awaiting.length === 0 && (missing.length === 0 || hasFailed)) return null
   const callers = tries[0]!.calls.flatMap(({ link, hitBy }) => (hitBy === undefined ? [] : callerOf(link)))
   const successes = tries.map(({ answer }) => isSuccess(answer))
-  return JSON.stringify([successes, callers, missing.map(effectKey), waiting.map(effectKey)])
+  return JSON.stringify([successes, callers, missing.map(effectKey), waiting.map(effectKey), awaiting])
 }

@@ -50,7 +50,9 @@ function turnOf(faults: readonly FaultOnCall[], { calls, writes }: Footprint, ar
   const call = calls.find((one) => callKey(one) === callKey(faults[0]!))
   if (call?.kind === 'housekeeping') return TURNS.indexOf('housekeeping')
   if (faults.length > 1) return TURNS.indexOf('pair')
+  if (faults[0]!.fault === 'restart-broker') return TURNS.indexOf('slow kill')
   if (call === undefined || victimOf(faults[0]!) !== null) return TURNS.indexOf(areKillsSlow ? 'slow kill' : 'kill')
   if (call.kind === 'transaction') return TURNS.indexOf(writes.includes(call) ? 'commit' : 'begin')
-  return TURNS.indexOf(call.kind === 'read' && !writes.includes(call) ? 'read' : 'write')
+  const isRead = (call.kind === 'read' || call.kind === 'opaque') && !writes.includes(call)
+  return TURNS.indexOf(isRead ? 'read' : 'write')
 }

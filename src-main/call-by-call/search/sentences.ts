@@ -5,7 +5,7 @@ import { calleeOf, callerOf, type FaultOnCall } from '@shared/call-by-call/setti
 import type { Effect, EffectDifference, EffectFinding } from '@shared/call-by-call/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
 import { hasFoundWork } from './background'
-import { briefName, callsApplication, hasKeys, nameKey } from './calls'
+import { briefName, callsApplication, hasKeys, isDelivery, nameKey } from './calls'
 import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
 import { FOUND, mentionedField, REFUSED } from './columns'
@@ -27,21 +27,24 @@ interface Found {
   /** the confirmed results of one bug; the first one is shown in full */
   results: readonly Confirmed[]
   doubts: readonly Text[]
+  /** it may be harmless */
+  isRisk: boolean
   /** other requests that have the same finding */
   alsoIn: readonly string[]
 }
 
-export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footprint): Sentences {
+export function sentencesOf({ results, doubts, isRisk, alsoIn }: Found, footprint: Footprint): Sentences {
   const shown = results[0]!
-  const { kind, faults, isByRepeat, question } = shown.suspicion
+  const { kind, faults, isByRepeat } = shown.suspicion
   const attempt = shown.shownBy.at(-1)!
   const { request, first } = attempt
   return {
-    headline: say.headlines[kind](request, doubts.length > 0 || question !== undefined),
+    headline: say.headlines[kind](request, isRisk),
     condition: say.condition(conditionsOf(withTransactions(faults, attempt, footprint), isByRepeat)),
     evidence: grammar.sentences([
       ...retryIn(first!, footprint),
       ...evidenceOf(shown, footprint),
+      ...aboutLostMessage('evidence', shown),
       ...doubts,
       ...otherResults(results, footprint),
       ...(alsoIn.length > 0 ? [say.evidence.alsoIn(alsoIn)] : []),
@@ -49,6 +52,9 @@ export function sentencesOf({ results, doubts, alsoIn }: Found, footprint: Footp
     remedy: remedyOf(results.find((one) => kind === 'done-twice' && one.suspicion.isByRepeat) ?? shown, footprint),
   }
 }
+
+const aboutLostMessage = (part: 'evidence' | 'remedy', { cause }: Confirmed): Message[] =>
+  cause.lostMessage.map(({ why, link }) => say.messageLosses[why][part](callerOf(link), calleeOf(link)))
 
 export const askingOf = (request: string, { doubt, about, fate }: Question): Text =>
   say.questions[doubt](about, fate, request)
@@ -99,6 +105,7 @@ function retryIn(sent: Try, footprint: Footprint): Message[] {
   if (!resent) return []
   const { call, retry } = resent
   const what = [callerOf(call.link), briefName(call.call), Math.round(retry.atMs - call.atMs)] as const
+  if (isDelivery(call)) return [say.evidence.deliveredAgain(calleeOf(call.link), what[0], what[2])]
   if (!callsApplication(call)) return [say.evidence.sentAgain(...what, null)]
   const { key, field, answers } = compareTries(call, retry, footprint.fields)
   // Where a store shows what the call has done, its answers add nothing.
@@ -205,7 +212,9 @@ function shownClause({ at, name, count, expected, values }: EffectDifference): T
 const answerOf = ({ status, outcome }: SeenAnswer): Text =>
   status === undefined ? say.answers[outcome] : say.answers.status(status)
 
-function remedyOf({ suspicion, cause, shownBy }: Confirmed, footprint: Footprint): Text {
+function remedyOf(result: Confirmed, footprint: Footprint): Text {
+  const { suspicion, cause, shownBy } = result
+  if (cause.lostMessage.length > 0) return grammar.sentences(aboutLostMessage('remedy', result))
   const { remedies } = say
   const { kind, faults, differences, isByRepeat, lacking } = suspicion
   const { service, resent, tornIn } = cause
@@ -216,6 +225,9 @@ function remedyOf({ suspicion, cause, shownBy }: Confirmed, footprint: Footprint
   switch (kind) {
     case 'done-twice': {
       if (isByRepeat) return remedies.keyFromUser
+      const consumers = footprint.calls.filter(isDelivery).map(({ link }) => callerOf(link))
+      if (resent?.message)
+        return remedies.idempotentConsumer(isDelivery(resent) ? [callerOf(resent.link)] : [...new Set(consumers)])
       if (!resent || !callsApplication(resent)) return remedies.idempotent(resent ? callerOf(resent.link) : service)
       const [again] = resentCalls(shownBy.at(-1)!.first!, footprint)
       const { key, field } = again ? compareTries(again.call, again.retry, footprint.fields) : {}

@@ -16,7 +16,7 @@ export const attempts = {
     call: 'the name of the call as a result shows it, such as `POST /charges` or `COMMIT`',
     nth: 'which of the calls with this name is hit, counted from the start of the request',
     fault:
-      'the call never arrives, its answer is lost, the caller is killed just after it, or the called service is restarted after the request',
+      'the call or its answer is lost, or a publish is refused; the caller is killed just before or after it; the called service is restarted after the request. The last four are for the delivery of a message',
     faultAs: 'what the caller notices of the lost call or answer',
   },
   plan: {
@@ -31,7 +31,7 @@ export const attempts = {
     noFault: 'name at least one fault, or remove `faults` to break each call in turn',
     tooManyFaults: (most: number) => `at most ${most} faults can be tried together`,
     sameCall: (call: string) => `another fault already hits this ${call}; give one of them another nth`,
-    noLoss: 'a service that is killed notices nothing; remove `as`',
+    noLoss: 'only a fault that loses something has `as`; remove it',
     unknownLink: (link: string, links: readonly string[]) =>
       `there is no link ${link}; ${links.length === 0 ? 'no service calls another one' : `the links are ${listed(links)}`}`,
     notOurs: (service: string) => `Faultline doesn't start ${service}, so it can't kill it`,

@@ -1,5 +1,5 @@
 /** The findings of a run that goes call by call, and what it could not see. */
-import type { Doubt, Fate, FindingKind } from '../../vocabulary/call-by-call'
+import type { Doubt, Fate, FindingKind, MessageLoss } from '../../vocabulary/call-by-call'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
@@ -60,6 +60,15 @@ export const footprints = {
     'kill-caller': (call: string, caller: string, _callee: string) => `${caller} is killed just after ${call}`,
     'restart-callee': (_call: string, _caller: string, callee: string) =>
       `${callee} is killed and restarted just after the user has the answer`,
+    'refused-publish': (call: string, _caller: string, callee: string) => `${callee} refuses ${call}`,
+    'kill-before': (call: string, caller: string, _callee: string) => `${caller} is killed just before ${call}`,
+    'lost-delivery': (call: string, consumer: string, broker: string) =>
+      `${call} is lost on its way from ${broker} to ${consumer}`,
+    'lost-ack': (call: string, _consumer: string, _broker: string) => `the acknowledgement of ${call} is lost`,
+    'kill-before-ack': (call: string, consumer: string, _broker: string) =>
+      `${consumer} is killed before it acknowledges ${call}`,
+    'restart-broker': (_call: string, consumer: string, broker: string) =>
+      `${broker} is killed and restarted while the message waits for ${consumer}`,
     twice: (clause: string) => `${clause} twice in a row`,
     repeated: 'the user tries again',
   },
@@ -107,6 +116,8 @@ export const footprints = {
       `${caller} sent ${call} again after ${duration(afterMs)}${key === null ? '' : KEYS[key]}.`,
     sentAgainWith: (caller: string, call: string, afterMs: number, field: string, isSame: boolean) =>
       `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'another'} value in its field “${field}”.`,
+    deliveredAgain: (broker: string, consumer: string, afterMs: number) =>
+      `${broker} delivered the message to ${consumer} again after ${duration(afterMs)}.`,
     answered: (callee: string, isSame: boolean) =>
       `${callee} gave ${isSame ? 'the same answer both times' : 'two different answers'}.`,
     got: (answer: string) => `The user got ${answer}.`,
@@ -135,7 +146,51 @@ export const footprints = {
     lacking: (answer: string, paths: readonly string[]) =>
       `The user got ${answer}, but the answer has no value in ${listed(paths.map((path) => path || 'its body'))}. Without the fault, each answer had one.`,
   },
+  /** Why a message was lost. Each takes the service at the other end of the broker's link, and the broker. */
+  messageLosses: {
+    'no-confirms': {
+      evidence: (publisher: string, broker: string) =>
+        `${publisher} publishes without confirms, so it can’t tell whether ${broker} has the message.`,
+      remedy: (publisher: string, _broker: string) =>
+        `Turn on publisher confirms in ${publisher}, and report success only after the confirm. Or write the message to an outbox, and publish it from there until it is confirmed.`,
+    },
+    'unheeded-confirm': {
+      evidence: (publisher: string, broker: string) =>
+        `${broker} did not confirm the message, and ${publisher} went on.`,
+      remedy: (publisher: string, _broker: string) =>
+        `Let ${publisher} wait for the confirm, and publish again or fail if it gets none, or a negative one. Or write the message to an outbox.`,
+    },
+    'auto-ack': {
+      evidence: (consumer: string, broker: string) =>
+        `${consumer} consumes with automatic acknowledgement, so ${broker} forgets a message as soon as it has sent it.`,
+      remedy: (consumer: string, _broker: string) =>
+        `Turn off automatic acknowledgement in ${consumer}, and acknowledge each message after its work is stored. That work must then be safe to repeat.`,
+    },
+    'early-ack': {
+      evidence: (consumer: string, _broker: string) =>
+        `${consumer} acknowledged the message although its work was not done.`,
+      remedy: (consumer: string, _broker: string) =>
+        `Let ${consumer} acknowledge a message only after its work is stored, and requeue it if that fails. The work must then be safe to repeat.`,
+    },
+    rejected: {
+      evidence: (consumer: string, broker: string) =>
+        `${consumer} rejected the message, and ${broker} did not deliver it again. A dead-letter queue may have it.`,
+      remedy: (consumer: string, _broker: string) =>
+        `Let ${consumer} requeue a message that fails because of a dependency. If a dead-letter queue keeps it, declare that as intended.`,
+    },
+    'transient-message': {
+      evidence: (_service: string, broker: string) =>
+        `The message is not persistent, so ${broker} drops it in a restart.`,
+      remedy: (_service: string, _broker: string) => 'Publish with delivery mode 2 (persistent).',
+    },
+    'transient-queue': {
+      evidence: (_service: string, broker: string) => `The queue is not durable, so ${broker} drops it in a restart.`,
+      remedy: (_service: string, _broker: string) => 'Declare the queue as durable.',
+    },
+  } satisfies Record<MessageLoss, unknown>,
   questions: {
+    opaque: (call: string, fate: Fate, request: string) =>
+      `${matters(call, fate, request, 'arrives')} For a method that only reads it doesn’t, and for a payment it does. Faultline doesn’t decode its messages.`,
     counter: (column: string, fate: Fate, request: string) =>
       `${matters(column, fate, request, 'goes up')} For a revision it doesn’t, and for a count that is billed or shown it does.`,
     varies: (column: string, fate: Fate, request: string) =>
@@ -177,6 +232,8 @@ export const footprints = {
       'Recognize a repeat by the user’s Idempotency-Key, and answer it with the first result. Store the key in the same transaction as the work, and pass it on to the services that you call.',
     idempotent: (service: string) =>
       `Make the work of ${service} safe to repeat: give it an id before the first try, and store that id under a unique constraint.`,
+    idempotentConsumer: (consumers: readonly string[]) =>
+      `A message can always arrive twice. Give it an id, and let ${consumers.length > 0 ? listed(consumers) : 'its consumer'} store that id under a unique constraint, together with the work.`,
     keyWithWork: 'Mark a request as done only together with its work, so that a repeat finishes what is missing.',
     acknowledge: (worker: string) =>
       `Keep a job in the queue until ${worker} has finished it, and deliver it again if that takes too long.`,
@@ -240,11 +297,15 @@ export const footprints = {
       read: (names: readonly string[]) => `Not judged, because a request that only reads causes it: ${listed(names)}.`,
       expiring: (names: readonly string[]) => `Not judged, because the keys expire: ${listed(names)}.`,
       touched: (names: readonly string[]) => `Not judged, because only a time is updated: ${listed(names)}.`,
+      opaque: (names: readonly string[]) =>
+        `Not judged, because nothing shows that these calls change anything: ${listed(names)}. If they do, add a request that reads what they write.`,
       unasked: (names: readonly string[]) =>
         `Not judged, because other reading requests are sent for the same write: ${listed(names)}.`,
       unsteady: (names: readonly string[]) =>
         `Not judged, because it differs between requests without a fault: ${listed(names)}.`,
     },
+    notReconnected: (consumers: readonly string[]) =>
+      `${listed(consumers)} had not connected to the broker again when the time to settle was over. Faultline restarted it, to tell a waiting message from a lost one.`,
     crashed: (nodes: readonly string[]) =>
       `${listed(nodes)} exited during an attempt, although no fault had killed it, and was started again.`,
   },

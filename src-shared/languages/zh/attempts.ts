@@ -16,7 +16,8 @@ export const attempts: typeof en.attempts = {
     link: '调用所在的链路，例如 `orders->payments`',
     call: '调用在结果中显示的名称，例如 `POST /charges` 或 `COMMIT`',
     nth: '命中第几个同名调用，从请求开始时算起',
-    fault: '调用没有到达、响应丢失、调用方在调用之后立即被杀死，或被调用的服务在请求之后被重启',
+    fault:
+      '调用或响应丢失，或发布被拒绝；调用方在调用之前或之后立即被杀死；被调用的服务在请求之后被重启。最后四种用于消息的投递',
     faultAs: '调用或响应丢失时调用方看到的现象',
   },
   plan: {
@@ -28,7 +29,7 @@ export const attempts: typeof en.attempts = {
     noFault: '请至少指定一个故障，或删除 `faults` 以依次破坏每个调用',
     tooManyFaults: (most) => `最多只能同时尝试 ${most} 个故障`,
     sameCall: (call) => `已有另一个故障命中这次 ${call}；请给其中一个换一个 nth`,
-    noLoss: '被杀死的服务不会看到任何现象；请删除 `as`',
+    noLoss: '只有造成丢失的故障才有 `as`；请删除它',
     unknownLink: (link, links) =>
       `没有链路 ${link}；${links.length === 0 ? '服务之间没有调用' : `现有的链路是 ${listed(links)}`}`,
     notOurs: (service) => `${service} 不是由 Faultline 启动的，因此不能杀死它`,

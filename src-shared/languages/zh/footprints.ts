@@ -46,6 +46,12 @@ export const footprints: typeof en.footprints = {
     'lost-answer': (call) => `${call} 的响应丢失`,
     'kill-caller': (call, caller) => `${caller} 刚发出 ${call} 就被杀死`,
     'restart-callee': (_call, _caller, callee) => `用户刚得到响应，${callee} 就被杀死并重启`,
+    'refused-publish': (call, _caller, callee) => `${callee} 拒绝了 ${call}`,
+    'kill-before': (call, caller) => `${caller} 正要发出 ${call} 时被杀死`,
+    'lost-delivery': (call, consumer, broker) => `${broker} 发出的 ${call} 没有到达 ${consumer}`,
+    'lost-ack': (call) => `${call} 的确认丢失`,
+    'kill-before-ack': (call, consumer) => `${consumer} 在确认 ${call} 之前被杀死`,
+    'restart-broker': (_call, consumer, broker) => `消息还在等待 ${consumer} 时，${broker} 被杀死并重启`,
     twice: (clause) => `${clause}（连续两次）`,
     repeated: '用户再试一次',
   },
@@ -79,6 +85,8 @@ export const footprints: typeof en.footprints = {
       `${caller} 在 ${duration(afterMs)} 后重发了 ${call}${key === null ? '' : KEYS[key]}。`,
     sentAgainWith: (caller, call, afterMs, field, isSame) =>
       `${caller} 在 ${duration(afterMs)} 后重发了 ${call}，其中字段“${field}”的值${isSame ? '相同' : '不同'}。`,
+    deliveredAgain: (broker, consumer, afterMs) =>
+      `${broker} 在 ${duration(afterMs)} 后把这条消息再次投递给了 ${consumer}。`,
     answered: (callee, isSame) => `${callee} 两次的响应${isSame ? '相同' : '不同'}。`,
     got: (answer) => `用户得到的结果是${answer}。`,
     gotTwo: (answer, second) => `用户得到的结果是${answer}，重发同一请求后是${second}。`,
@@ -100,7 +108,43 @@ export const footprints: typeof en.footprints = {
     lacking: (answer, paths) =>
       `用户得到${answer}，但这些位置没有内容：${listed(paths.map((path) => path || '响应体'))}。没有故障时，每个响应在这些位置都有值。`,
   },
+  messageLosses: {
+    'no-confirms': {
+      evidence: (publisher, broker) => `${publisher} 发布时没有使用发布确认，因此无法知道 ${broker} 是否收到了消息。`,
+      remedy: (publisher) =>
+        `在 ${publisher} 中开启发布确认，收到确认之后才报告成功。或者把消息写入发件箱表，再从那里一直发布到得到确认为止。`,
+    },
+    'unheeded-confirm': {
+      evidence: (publisher, broker) => `${broker} 没有确认这条消息，${publisher} 却继续执行了。`,
+      remedy: (publisher) =>
+        `让 ${publisher} 等待确认；没有收到确认或收到否定确认时，重新发布或让请求失败。或者把消息写入发件箱表。`,
+    },
+    'auto-ack': {
+      evidence: (consumer, broker) => `${consumer} 使用自动确认，因此 ${broker} 一发出消息就不再保留它。`,
+      remedy: (consumer) => `关闭 ${consumer} 的自动确认，在工作保存之后再确认消息。此时这项工作必须可以安全地重复。`,
+    },
+    'early-ack': {
+      evidence: (consumer) => `工作没有完成，${consumer} 却确认了这条消息。`,
+      remedy: (consumer) =>
+        `让 ${consumer} 在工作保存之后才确认消息，失败时让它重新入队。此时这项工作必须可以安全地重复。`,
+    },
+    rejected: {
+      evidence: (consumer, broker) => `${consumer} 拒绝了这条消息，${broker} 没有再次投递。它可能在死信队列中。`,
+      remedy: (consumer) =>
+        `消息因依赖故障而失败时，让 ${consumer} 把它重新入队。如果死信队列会保留它，请在 intended 中声明。`,
+    },
+    'transient-message': {
+      evidence: (_service, broker) => `这条消息不是持久的，${broker} 重启时会丢弃它。`,
+      remedy: () => '发布时使用投递模式 2（持久）。',
+    },
+    'transient-queue': {
+      evidence: (_service, broker) => `这个队列不是持久的，${broker} 重启时会丢弃它。`,
+      remedy: () => '把队列声明为持久的（durable）。',
+    },
+  },
   questions: {
+    opaque: (call, fate, request) =>
+      `${matters(call, fate, request, '到达')}如果是只读的方法就没有，如果是付款就有。Faultline 不解码它的消息。`,
     counter: (column, fate, request) =>
       `${matters(column, fate, request, '增加')}如果是修订号就没有，如果是用于计费或展示的计数就有。`,
     varies: (column, fate, request) =>
@@ -134,6 +178,8 @@ export const footprints: typeof en.footprints = {
     keyFromUser:
       '用用户的 Idempotency-Key 识别重复请求，并返回第一次的结果。把这个键和业务数据写入同一个事务，并传给被调用的服务。',
     idempotent: (service) => `让 ${service} 的操作可以安全地重复：在第一次尝试之前生成 id，并用唯一约束保存它。`,
+    idempotentConsumer: (consumers) =>
+      `消息总有可能到达两次。给它一个 id，并让${consumers.length > 0 ? ` ${listed(consumers)} ` : '消费者'}用唯一约束把这个 id 和工作结果一起保存。`,
     keyWithWork: '只在工作完成的同时才把请求标记为已完成，这样重试才能补上缺失的部分。',
     acknowledge: (worker) => `在 ${worker} 处理完之前把任务留在队列里，超时后重新投递。`,
     outbox: (service) =>
@@ -185,9 +231,13 @@ export const footprints: typeof en.footprints = {
       read: (names) => `只读请求也会引起，因此不作评判：${listed(names)}。`,
       expiring: (names) => `这些键会过期，因此不作评判：${listed(names)}。`,
       touched: (names) => `只更新了时间，因此不作评判：${listed(names)}。`,
+      opaque: (names) =>
+        `看不出这些调用是否修改了什么，因此不作评判：${listed(names)}。如果会修改，请添加一个读取其写入内容的请求。`,
       unasked: (names) => `同一个写请求已经用其他读请求检查，因此不作评判：${listed(names)}。`,
       unsteady: (names) => `没有故障时各次请求也不一致，因此不作评判：${listed(names)}。`,
     },
+    notReconnected: (consumers) =>
+      `等待时间结束时，${listed(consumers)} 还没有重新连上消息代理。Faultline 重启了它，以区分等待中的消息和丢失的消息。`,
     crashed: (nodes) => `${listed(nodes)} 在一次尝试中自行退出（并非被故障杀死），已重新启动。`,
   },
   metrics: {

@@ -5,6 +5,7 @@ import {
   type CallByCall,
   canKill,
   type FaultOnCall,
+  isLoss,
   LOSSES,
   userLink,
   victimOf,
@@ -69,7 +70,7 @@ function readFaults(section: PlanMap, system: System | null): FaultOnCall[] {
     const as = map.readOptional('as', lossField)
     if (!values) continue
     const { link, call, nth, fault } = values
-    if (as && victimOf({ link, fault }) !== null) source.error(map.at('as'), say.noLoss)
+    if (as && !isLoss(fault)) source.error(map.at('as'), say.noLoss)
     if (faults.some((other) => other.link === link && other.call === call && other.nth === nth))
       source.error(map.path, say.sameCall(call))
     if (system) checkLink(map, values, system)

@@ -1,6 +1,6 @@
 /** The calls of one request as a sequence diagram: a lane for each service, and a row for each call. */
 import { texts } from '../../languages'
-import { calleeOf, callerOf } from '../../call-by-call/settings'
+import { calleeOf, callerOf, callFault } from '../../call-by-call/settings'
 import type { ShownCall, ShownSending } from '../../call-by-call/effects'
 
 const say = texts.callReport.sequence
@@ -105,19 +105,20 @@ function answerText({ outcome, status }: ShownSending): string {
   return status >= 400 ? say.error(status) : say.unexpected(status)
 }
 
-/** An answer gets a row of its own if a fault has hit it, or if it is an HTTP error, which follows its causes. */
+/** An answer gets a row of its own if a fault has hit it, or if it is an HTTP error or an acknowledgement, which follow their causes. */
 function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
-  const { call: name, status, arrived, answered, at_ms, took_ms } = call
-  // A restart has a row of its own, and leaves the call alone.
-  const fault = call.fault === 'restart-callee' ? undefined : call.fault
-  const [from, to] = [callerOf(call.link), calleeOf(call.link)]
+  const { call: name, status, arrived, answered, pushed, at_ms, took_ms } = call
+  const fault = call.fault && callFault(call.fault)
+  const [caller, callee] = [callerOf(call.link), calleeOf(call.link)]
+  const [from, to] = pushed ? [callee, caller] : [caller, callee]
   // A blocking call takes part from the moment at which it is answered.
   const endMs = Math.max(0, at_ms + took_ms)
   const atMs = at_ms < 0 ? endMs : at_ms
   const arrow = { from, to, isAnswer: false, end: arrived ? 'arrived' : 'lost' } as const
-  if (fault === 'lost-call') return [{ atMs, name, remark: say.neverArrives, arrow, look: 'broken' }]
+  const broken = (remark: string, own: Step['arrow']): Step[] => [{ atMs, name, remark, arrow: own, look: 'broken' }]
+  const again = call.redelivered ? say.redelivered : ''
   const withAnswer = (remark: string, end: Arrow['end']): Step[] => [
-    { atMs, name, remark: '', arrow },
+    { atMs, name, remark: again, arrow },
     {
       atMs: endMs,
       name: '',
@@ -126,13 +127,24 @@ function stepsOfCall(call: ShownCall, isLikeBroken: boolean): Step[] {
       ...(fault && { look: 'broken' }),
     },
   ]
-  if (fault)
-    return fault === 'kill-caller' ? withAnswer(say.killed(from), 'killed') : withAnswer(say.answerLost, 'lost')
+  if (fault?.takes === 'request') {
+    if (fault.refuses) return broken(say.refused, { ...arrow, end: 'arrived' })
+    if (fault.kills === 'caller') return broken(say.killedBefore(caller), { ...arrow, to: caller, end: 'killed' })
+    return broken(fault.kills ? say.heldBack : say.neverArrives, arrow)
+  }
+  if (fault?.takes === 'answer') {
+    if (!fault.kills) return withAnswer(pushed ? say.ackLost : say.answerLost, 'lost')
+    if (!pushed) return withAnswer(say.killed(caller), 'killed')
+    const [delivery, ack] = withAnswer(say.killedBeforeAck(caller), 'killed')
+    return [delivery!, { ...ack!, arrow: { ...ack!.arrow!, to: caller } }]
+  }
+  if (answered && pushed) return withAnswer(status === undefined ? say.acknowledged : `${status}`, 'arrived')
   if (answered && typeof status === 'number' && status >= 400) return withAnswer(say.error(status), 'arrived')
-  const remark = answered ? (status === undefined ? '' : `→ ${status}`) : say.unanswered
-  const isFailure = !answered || typeof status === 'string'
+  const isDone = answered || call.one_way
+  const remark = isDone ? (status === undefined ? again : `→ ${status}`) : say.unanswered
+  const isFailure = !isDone || typeof status === 'string'
   // Clients expect some housekeeping to fail, as `CLIENT SETINFO` does on an older Redis.
-  if (isLikeBroken || (isFailure && !call.housekeeping)) return [{ atMs, name, remark, arrow }]
+  if (isLikeBroken || pushed || (isFailure && !call.housekeeping)) return [{ atMs, name, remark, arrow }]
   return [{ atMs, name, remark, arrow, routine: routineOf(call) }]
 }
 

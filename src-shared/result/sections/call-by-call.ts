@@ -1,7 +1,7 @@
 /** The result of a run that went call by call: its findings, what was tried, and what could not be seen. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { calleeOf, callerOf } from '../../call-by-call/settings'
+import { calleeOf, restartedBy, callerOf } from '../../call-by-call/settings'
 import { findingPlan, namesItsFaults, planFileOf } from '../../plan/templates/finding-plan'
 import type {
   BrokenCall,
@@ -96,7 +96,7 @@ function blocksOf(finding: EffectFinding, model: ShownModel): Block[] {
 
 export function diagramOf({ request, sending, repeat, faults }: EffectFinding, { report }: ReportModel): Block {
   const { to } = report.effects!.requests.find(({ name }) => name === request)!
-  const restarted = faults.flatMap(({ fault, link }) => (fault === 'restart-callee' ? calleeOf(link) : []))
+  const restarted = faults.flatMap((fault) => restartedBy(fault) ?? [])
   const sequence = sequenceOf(say.finding.calls, { request, to, first: sending, repeat, restarted }, ROWS_OF_FINDING)
   return { kind: 'sequence', sequence }
 }

@@ -96,6 +96,8 @@ export interface Try extends Observation {
   isQuiet: boolean
   /** since before the attempt's first try, for each reading request that could be asked; absent = none was */
   views?: ViewChange[]
+  /** the consumers that had not connected again in the time to settle, and that the engine has restarted then */
+  notReconnected?: string[]
 }
 
 /** How the answer of one of the system's own reading requests has changed. */

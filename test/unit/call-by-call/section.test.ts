@@ -39,7 +39,7 @@ it.each([
   [faults(CHARGE), /fault is missing/],
   [faults(`${CHARGE}, fault: crash`), /crash/],
   [faults(`${CHARGE}, nth: 0, fault: lost-call`), /0/],
-  [faults(`${CHARGE}, fault: kill-caller, as: silence`), /notices nothing/],
+  [faults(`${CHARGE}, fault: kill-caller, as: silence`), /only a fault that loses something/],
   [faults(`${CHARGE}, fault: lost-call`, `${CHARGE}, fault: lost-answer`), /another nth/],
   [faults('link: web->pai, call: GET /, fault: lost-call'), /no link web->pai.* → web->pay$/],
   [faults(...Array.from({ length: 9 }, (_, at) => `${CHARGE}, nth: ${at + 1}, fault: lost-call`)), /at most 8/],
