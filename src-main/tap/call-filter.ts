@@ -115,6 +115,10 @@ export class CallFilter implements Filter {
     return this.isSilenced || [...this.streams.hit].some(({ isSilenced }) => isSilenced)
   }
 
+  get isMonitoring(): boolean {
+    return this.conversation.isMonitoring?.() === true
+  }
+
   get isWaiting(): boolean {
     return this.other ? this.other.isWaiting : this.streams.calls.some(({ isRecorded }) => !isRecorded)
   }

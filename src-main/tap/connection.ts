@@ -69,7 +69,9 @@ export class TappedConnection {
   /** is recorded with its calls. No two connections of this process have the same */
   readonly number = ++lastNumber
   readonly filter: Filter
-  readonly idle = new IdleWatch(() => this.filter.isWaiting || this.filter.hasSilence)
+  readonly idle = new IdleWatch(
+    () => this.filter.isWaiting || this.filter.hasSilence || this.filter.isMonitoring === true,
+  )
   /** how the caller has given up, while the route hides that */
   private hiddenEnding: Ending | null = null
   /** null = the service has not got the connection */

@@ -10,6 +10,8 @@ export interface Filter {
   readonly isSilenced: boolean
   /** a fault does so at least for one of its streams */
   readonly hasSilence: boolean
+  /** a driver only watches the server on this connection */
+  readonly isMonitoring?: boolean
   /** Returns the calls that wait for an answer. */
   waiting(): WaitingCall[]
   fromCaller(chunk: Buffer): void

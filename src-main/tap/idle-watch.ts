@@ -12,7 +12,7 @@ export class IdleWatch {
   /** the lab has made up the last answer, so neither side knows what the other one would do with the connection */
   private isMadeUp = false
 
-  /** @param isBusy whether a call waits on the connection, or a fault has silenced it */
+  /** @param isBusy whether a call waits on the connection, a fault has silenced it, or it serves a driver's monitor */
   constructor(private readonly isBusy: () => boolean) {}
 
   get isFree(): boolean {

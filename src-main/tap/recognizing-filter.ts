@@ -71,6 +71,10 @@ export class RecognizingFilter implements Filter {
     return this.calls?.hasSilence === true || this.exchanges.isSilenced
   }
 
+  get isMonitoring(): boolean {
+    return this.calls?.isMonitoring === true
+  }
+
   waiting(): WaitingCall[] {
     if (this.exchanges.isSilenced) return this.exchanges.waiting()
     return (this.calls && !this.unreadAs ? this.calls : this.bytes).waiting()
@@ -126,7 +130,7 @@ export class RecognizingFilter implements Filter {
 
   /** What records the waits outside of calls; null = there are none, as with HTTP. */
   private get waits(): ByteFilter | null {
-    return this.protocol?.traits.sendsOnlyCalls ? null : this.bytes
+    return this.protocol?.traits.sendsOnlyCalls || this.protocol?.waitsOnlyInCalls ? null : this.bytes
   }
 
   private passFirstLine(chunk: Buffer): void {

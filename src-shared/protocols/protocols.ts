@@ -77,7 +77,7 @@ const SQL: ProtocolTraits = {
   idempotent: /^DELETE /i,
 }
 
-const anyOf = (codes: readonly number[]): RegExp => new RegExp(`^(?:${codes.join('|')})$`)
+const anyOf = (codes: readonly (number | string)[]): RegExp => new RegExp(`^(?:${codes.join('|')})$`)
 
 const TRAITS: Record<Speaks, ProtocolTraits> = {
   http: {
@@ -134,6 +134,18 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     namedBy: 'statement',
     hasTransactions: true,
     dataIn: 'tables',
+    errors: DATABASE_ERRORS,
+    // A conflict fails only a write in a transaction, and drivers hide the first `shutdown` by a retry of their own.
+    transientError: 'timeout',
+    failures: anyOf([
+      ...[1, 146, 14031], // an internal error, memory, disk
+      ...[6, 7, 89, 9001], // the network behind a router
+      ...[91, 189, 10107, 11600, 11602, 13435, 13436], // a shutdown, or no primary
+      ...[24, 112, 251], // locks, conflicts, and a transaction that the server has aborted
+      ...[50, 64, 134, 262, 11601], // interrupted, or timed out, also while waiting for a majority
+      'MAXCONNS',
+    ]),
+    idempotent: /^(?:delete|createIndexes) /,
   },
   amqp: {
     ...UNREAD,

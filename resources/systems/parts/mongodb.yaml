@@ -3,6 +3,7 @@ system: 1
 name: MongoDB
 nodes: 1
 ports: [data]
+speaks: mongodb
 programs:
   mongod: "On macOS: brew install mongodb/brew/mongodb-community. Elsewhere: micromamba create -n mongodb -c conda-forge mongodb mongo-tools, then add the bin folder of that environment to PATH."
   mongosh: { or: mongo, for: [.js], get: "Install MongoDB's shell: npm install --global mongosh, or brew install mongosh." }

@@ -13,6 +13,8 @@ export interface Protocol<R extends Request = Request> {
   traits: ProtocolTraits
   /** who sends the first bytes of a connection */
   opener: 'caller' | 'service'
+  /** The caller sends more than calls, but none of its other data is a wait that it could give up. */
+  waitsOnlyInCalls?: boolean
   /**
    * Returns whether a connection of this protocol can begin with these bytes of the opener; null = they are too few to
    * tell. A few hundred bytes have to be enough.
@@ -43,6 +45,8 @@ export interface Conversation<R extends Request = Request> {
   announce?(): void
   /** Whether the next request may have `rewrite`, so that the tap has to hold its head back. */
   mayRewrite?(): boolean
+  /** Whether a driver only watches the server on this connection. It is then not one of a pool, and never idle. */
+  isMonitoring?(): boolean
 }
 
 /** Of a message that a fault takes, the tap keeps about this much. A reply of this length may lack its end. */

@@ -3,6 +3,7 @@ import type { TransactionStep } from '@shared/run/records/transactions'
 
 /** No two transactions that pass this process have the same number. */
 let lastNumber = 0
+export const nextTransaction = (): number => ++lastNumber
 
 export class Transactions {
   /** the one that the next request is in; undefined = none is open */
@@ -14,7 +15,7 @@ export class Transactions {
    * @param opensOne it begins one without a `BEGIN`, as a statement does without autocommit
    */
   enter(step: TransactionStep | undefined, opensOne = false): number | undefined {
-    if (step === 'begin' || opensOne) this.current ??= ++lastNumber
+    if (step === 'begin' || opensOne) this.current ??= nextTransaction()
     const number = this.current
     if (step === 'commit' || step === 'rollback') this.current = undefined
     return number
@@ -25,6 +26,6 @@ export class Transactions {
    * statements, or in a deadlock. Call it only while no request is on its way.
    */
   follow(isOpen: boolean): void {
-    this.current = isOpen ? (this.current ?? ++lastNumber) : undefined
+    this.current = isOpen ? (this.current ?? nextTransaction()) : undefined
   }
 }
