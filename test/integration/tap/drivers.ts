@@ -28,8 +28,8 @@ import { withStores } from '../engine/stores'
 export type Language = 'node' | 'python' | 'java' | 'go'
 export type Order = (...fields: (string | number)[]) => Promise<string>
 
-const sourceOf = (file: string): string => inRoot('test/services/drivers', file)
-const libsOf = (language: 'python' | 'java'): string => join(driversFolder(language), 'libs')
+export const sourceOf = (file: string): string => inRoot('test/services/drivers', file)
+export const libsOf = (language: Language): string => join(driversFolder(language), 'libs')
 
 const COMMANDS: Record<Language, string[]> = {
   node: [process.execPath, sourceOf('drivers.mjs')],
@@ -39,12 +39,14 @@ const COMMANDS: Record<Language, string[]> = {
 }
 
 /** Returns a function that gives a test the program of a language. Each is started once for a file. */
-export function programs(): (language: Language, context: TestContext) => Order {
+export function programs(
+  commands: Partial<typeof COMMANDS> = COMMANDS,
+): (language: Language, context: TestContext) => Order {
   const running = new Map<Language, { child: ChildProcessWithoutNullStreams; order: Order }>()
   afterAll(() => running.forEach(({ child }) => child.kill('SIGKILL')))
   return (language, { skip }) => {
     skip(language !== 'node' && !existsSync(driversFolder(language)), `the set-up has no drivers for ${language}`)
-    if (!running.has(language)) running.set(language, started(COMMANDS[language]))
+    if (!running.has(language)) running.set(language, started(commands[language]!))
     return running.get(language)!.order
   }
 }
@@ -66,6 +68,7 @@ function started([program, ...args]: string[]) {
 /**
  * Runs a part for the tests of this suite. Returns a function that gives a test its port, or skips the test.
  *
+ * @param part may be followed by further keys of the service
  * @param build the program to use, and its folder
  */
 export function server(part: string, build?: [program: string, folder: string]): (context: TestContext) => number {
@@ -80,7 +83,7 @@ services: { web: { answers: { GET /: 200 } }, db: { use: ${part} } }
     if (build && !findOnPath(...build)) return
     if (build) vi.stubEnv('PATH', [build[1], '/usr/bin', '/bin'].join(delimiter))
     try {
-      if (!isInstalled(part)) return
+      if (!isInstalled(part.split(',')[0]!)) return
       const [ready, over] = [Promise.withResolvers<number>(), Promise.withResolvers<void>()]
       const stopped = withStores(home, text, ({ cluster }) => (ready.resolve(cluster.node('db').http), over.promise))
       port = await Promise.race([ready.promise, stopped.then(() => null)])
