@@ -33,6 +33,12 @@ export interface ProtocolTraits {
   hasStatuses: boolean
   /** A caller sends nothing but calls. With a database, it also logs in, prepares statements and says goodbye. */
   sendsOnlyCalls: boolean
+  /** Each call can say how long its caller will wait. One that doesn't has no deadline. */
+  statesDeadlines: boolean
+  /** Both ends can ping each other on a connection, also while a call waits, and close it if no reply comes. */
+  hasHeartbeats: boolean
+  /** A client may hold a call back until it has a connection, as with `wait-for-ready` or server selection. */
+  waitsForServer: boolean
   hasTransactions: boolean
   /** what the store keeps its data in. A collection counts as a table */
   dataIn: 'tables' | 'keys' | 'queues' | null
@@ -58,6 +64,9 @@ const UNREAD: ProtocolTraits = {
   namedBy: null,
   hasStatuses: false,
   sendsOnlyCalls: false,
+  statesDeadlines: false,
+  hasHeartbeats: false,
+  waitsForServer: false,
   hasTransactions: false,
   dataIn: null,
   errors: [],
@@ -92,6 +101,9 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   grpc: {
     ...UNREAD,
     title: 'gRPC',
+    statesDeadlines: true,
+    hasHeartbeats: true,
+    waitsForServer: true,
     callsApplication: true,
     namedBy: 'route',
     hasStatuses: true,
@@ -131,6 +143,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   mongodb: {
     ...UNREAD,
     title: 'MongoDB',
+    waitsForServer: true,
     namedBy: 'statement',
     hasTransactions: true,
     dataIn: 'tables',
@@ -150,6 +163,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   amqp: {
     ...UNREAD,
     title: 'AMQP',
+    hasHeartbeats: true,
     namedBy: 'statement',
     dataIn: 'queues',
   },

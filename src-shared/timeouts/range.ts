@@ -132,7 +132,7 @@ function failedBefore(measured: Measured, call: CallTimeouts): CallTimeouts[] {
   const chain = new Set([call])
   for (const { fallback_of } of chain) {
     const failed = fallback_of && figuresOf(measured, fallback_of)
-    if (failed) chain.add(failed)
+    if (failed?.waits.answer) chain.add(failed)
   }
   return [...chain].slice(1)
 }

@@ -9,7 +9,7 @@ import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeo
 import type { SlowOutcome, TimeoutAdvice, ValuePlace } from './advice'
 
 export interface Timeouts {
-  /** those whose wait for an answer was measured. The others are in `not_measured` */
+  /** those whose wait for an answer was measured, or that have none. The others are in `not_measured` */
   links: LinkTimeouts[]
   /** the gravest first */
   flags: TimeoutFlag[]
@@ -32,8 +32,8 @@ export interface LinkTimeouts {
   link: string
   /** null = the tap can't read it, so its only call has no name, and `attempts` count connections */
   protocol: ProtocolName | null
-  /** the longest wait for an answer among its calls; null = one of them showed no timeout */
-  timeout_ms: number | null
+  /** the longest wait for an answer among its calls; null = one of them showed no timeout; absent = none of them waits */
+  timeout_ms?: number | null
   /** the most among its calls; null = they could not be counted, or the protocol has no such failure */
   attempts: Record<FailureKind, number | null>
   idle?: IdleConnections
@@ -61,7 +61,13 @@ export interface CallTimeouts extends CallOnLink {
   is_cached?: true
   /** the median without a fault, on this computer */
   usual_ms: number
-  /** `connect` is measured with one call of each link */
+  /** why its caller doesn't wait for an answer, so that it has no waits and no attempts */
+  no_wait?: NoWait
+  /** absent = it states none, and its protocol has no way to */
+  deadline?: Deadline
+  /** after a reset of the one connection that its caller keeps to a broker; absent = the caller has exited */
+  reconnect?: { is_seen: boolean; watched_ms: number }
+  /** `connect`, `dead` and `refused` are measured with one call of each link */
   waits: Partial<Record<WaitKind, Wait>>
   /** what happens if each attempt fails in this way */
   after: Partial<Record<FailureKind, Reaction>>
@@ -75,6 +81,28 @@ export interface CallTimeouts extends CallOnLink {
   slow?: SlowOutcome
 }
 
+/** `unconfirmed`: no answer is due, as for a publish without confirms. `pushed`: the caller is the one that answers. */
+export type NoWait = 'unconfirmed' | 'pushed'
+
+/** How long a caller says that it will wait, as in `grpc-timeout`. */
+export interface Deadline {
+  /** null = the call states none */
+  ms: number | null
+  /** absent = no call that waits for this one states a deadline */
+  outer?: OuterDeadline
+}
+
+export interface OuterDeadline {
+  link: string
+  /** what was left of it when the inner call began */
+  left_ms: number
+  /** the inner deadline, compared with that. `same`: it is passed on. None counts as `longer` */
+  inner: 'shorter' | 'same' | 'longer'
+}
+
+/** Whether a call has no timeout of its own, but the rest of its outer call's. */
+export const inheritsDeadline = ({ deadline }: CallTimeouts): boolean => deadline?.outer?.inner === 'same'
+
 export interface Wait {
   /** when the caller gave up; null = it didn't within `watched_ms` */
   ms: number | null
@@ -85,13 +113,15 @@ export interface Wait {
 
 /**
  * - `closed`: the caller closed the connection.
+ * - `ended-stream`: it canceled the stream of the call, or closed the connection that carries it.
+ * - `answered`: it answered its own caller. The time includes all attempts.
  * - `went-on`: it left the connection open, but called again or answered its own caller. The time may include a pause.
  * - `stopped-connecting`: its socket, which had got no reply, disappeared from the kernel's table.
  * - `exited`: its process ended.
  * - `still-waiting`: it was still waiting when the lab stopped watching. `ms` is null.
  * - `canceled`: it stopped only because its own caller had left, so `ms` is null.
  */
-export type WaitEvidence = 'closed' | 'went-on' | 'stopped-connecting' | 'exited' | 'still-waiting' | 'canceled'
+export type WaitEvidence = 'closed' | 'ended-stream' | 'answered' | 'went-on' | 'stopped-connecting' | 'exited' | 'still-waiting' | 'canceled'
 
 /** What a system does when each attempt of a call fails. */
 export interface Reaction {
@@ -104,6 +134,8 @@ export interface Reaction {
    * - `canceled`: its own caller left.
    */
   cut_short?: 'still-trying' | 'still-waiting' | 'canceled'
+  /** the code that each attempt got, such as `UNAVAILABLE`; absent = it has only a status, or got no answer */
+  error?: string
   /** from the end of each attempt to the start of the next */
   pauses_ms: number[]
   /** all attempts for one request, with those that the retries of outer callers cause */
@@ -213,7 +245,8 @@ export interface NotMeasured {
 export function figuresOf({ links }: Pick<Timeouts, 'links'>, { link, call }: CallOnLink): CallTimeouts | undefined {
   const { calls = [], protocol } = links.find((one) => one.link === link) ?? {}
   const timed = calls.filter(({ waits }) => waits.answer)
-  return timed.find((one) => one.call === call) ?? (traitsOf(protocol).callsApplication ? undefined : timed[0])
+  const own = calls.find((one) => one.call === call && (one.waits.answer ?? one.no_wait))
+  return own ?? (traitsOf(protocol).callsApplication ? undefined : timed[0])
 }
 
 /** Whether one edit changes both. Services may share a line, as in an env file or an anchor. */

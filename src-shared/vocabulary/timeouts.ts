@@ -6,18 +6,30 @@
  * - `answer`: the start of an answer.
  * - `stall`: the rest of an answer that has stopped after its head.
  * - `trickle`: the end of an answer that arrives byte by byte. Only a limit on the whole call ends this wait.
+ * - `dead`: an answer on a connection that carries nothing any more, not even pings. A heartbeat ends this wait.
+ * - `refused`: a service that refuses connections. Most callers fail at once, but some wait for it to come back.
  */
-export const WAIT_KINDS = ['connect', 'answer', 'stall', 'trickle'] as const
+export const WAIT_KINDS = ['connect', 'answer', 'stall', 'trickle', 'dead', 'refused'] as const
 export type WaitKind = (typeof WAIT_KINDS)[number]
 
-/** How each attempt of a call fails. `error` is a 503 or a store's transient error, `throttled` a 429 with `Retry-After`. */
+/** The waits that belong to the connections of a link. Each is measured with one call, and disturbs the others. */
+export const LINK_WAIT_KINDS = ['connect', 'dead', 'refused'] as const
+export type LinkWaitKind = (typeof LINK_WAIT_KINDS)[number]
+
+export const isLinkWait = (kind: QuestionKind | WaitKind): kind is LinkWaitKind =>
+  LINK_WAIT_KINDS.some((one) => one === kind)
+
+/**
+ * How each attempt of a call fails. `error` is a 503 or a store's transient error, `throttled` a 429 with `Retry-After`.
+ * gRPC gets the codes that stand for these.
+ */
 export const FAILURE_KINDS = ['reset', 'error', 'throttled', 'silence'] as const
 export type FailureKind = (typeof FAILURE_KINDS)[number]
 
 /**
  * What the lab finds out with one request.
  * - A kind of failure: what happens if each attempt fails so. `silence` also shows the wait for an answer.
- * - `connect`, `stall`, `trickle`: that wait.
+ * - Another kind of wait: that wait.
  * - `own-timeout`: the wait for an answer, if the caller doesn't learn that its own caller has left.
  * - `awaited`: whether anybody waits for the call.
  * - `leave`: whether the call goes on after the user has left.
@@ -33,6 +45,8 @@ export const isFailure = (kind: QuestionKind): kind is FailureKind => FAILURE_KI
 export const TIMEOUT_FLAG_KINDS = [
   'no-timeout',
   'repeated-write',
+  'no-reconnect',
+  'deadline-not-passed',
   'inner-timeout',
   'retry-cannot-fit',
   'layered-retries',

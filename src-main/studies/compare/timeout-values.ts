@@ -72,7 +72,7 @@ export function currentMeasurement(store: Store, runs: readonly string[], plan: 
     const model = store.loadModel(run)
     const isWhole = withOuterLinks(link, plan).every((one) => links?.includes(one) ?? true)
     if (!isWhole || !model?.report.timeouts?.advice || !isUsable(model.report)) continue
-    const isSeen = model.report.timeouts.links.some((one) => one.link === link && one.timeout_ms !== null)
+    const isSeen = model.report.timeouts.links.some((one) => one.link === link && typeof one.timeout_ms === 'number')
     return isSeen && changedSince(plan, model.startedAt) === null ? model.report : null
   }
   return null

@@ -3,7 +3,7 @@ import type { Plan } from '@shared/plan/plan'
 import { inOwnForm, proposedMs } from '@shared/plan/timeout-values'
 import type { RangeBasis, TimeoutAdvice, TimeoutChange, TimeoutRange } from '@shared/timeouts/advice'
 import { commonRange, findWaiting, rangeOf, sideOf } from '@shared/timeouts/range'
-import { type CallTimeouts, figuresOf, isSameSetting, type Timeouts } from '@shared/timeouts/timeouts'
+import { type CallTimeouts, figuresOf, inheritsDeadline, isSameSetting, type Timeouts } from '@shared/timeouts/timeouts'
 import { USUAL_PROMISES } from '@shared/descriptions/sections/promises'
 import { isLonger } from './waits'
 
@@ -44,7 +44,8 @@ export function adviseOn(measured: Measured, { timeouts, cluster }: Plan): Timeo
   return { system: cluster.described?.reference ?? cluster.system, ...basis, changes }
 }
 
-const isAdvised = ({ waits, kind }: CallTimeouts): boolean => waits.answer !== undefined && kind !== 'delivery'
+const isAdvised = (call: CallTimeouts): boolean =>
+  call.waits.answer !== undefined && call.kind !== 'delivery' && !inheritsDeadline(call)
 
 const isUnsolved = ({ ms, timeout_ms, range }: Choice): boolean =>
   ms === null && (range.is_empty || sideOf(timeout_ms, range) !== null)

@@ -2,11 +2,12 @@
 import type { Target } from '@shared/run/records/round'
 import type { CallTimeouts, NamedSetting, Reaction, Wait } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS, type QuestionKind } from '@shared/vocabulary/timeouts'
+import { measureDeadline } from './deadlines'
 import { isWhole, readReaction } from './reactions'
 import { measureSlow } from './slow'
 import type { Answered, Survey } from './survey'
-import { endOf, keyOf, type Trace } from './traces'
-import { AT_ONCE_MS, isLonger, mayBeCanceled, outerLeftMs, readWait } from './waits'
+import { ancestorsOf, endOf, keyOf, type Trace } from './traces'
+import { AT_ONCE_MS, hasReachedDeadline, isLonger, mayBeCanceled, outerLeftMs, readWait } from './waits'
 
 /** Returns the traces that answer a question about a call, the latest first. */
 export const answersTo = ({ asked }: Survey, target: Target, wanted: QuestionKind): Answered[] =>
@@ -19,22 +20,27 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
   const latest = (kind: QuestionKind): Answered | undefined => answersTo(survey, target, kind)[0]
   const waitIn = (trace: Answered | undefined): Wait | null => (trace ? readWait(trace, trace.exits) : null)
   const silence = latest('silence')
-  const answer = ownWait(silence, waitIn(silence), waitIn(latest('own-timeout')))
+  const shielded = latest('own-timeout')
+  // A deadline ends the outer call in its service too, and the lab can't hide that.
+  const isShielded = shielded && !(mayBeCanceled(shielded) && hasOuterDeadline(shielded))
+  const answer = ownWait(silence, waitIn(silence), isShielded ? waitIn(shielded) : null)
   const waits = {
     connect: waitIn(latest('connect')),
     answer,
     stall: bodyWait(waitIn(latest('stall')), answer),
     trickle: bodyWait(waitIn(latest('trickle')), answer),
+    dead: waitIn(latest('dead')),
+    refused: waitIn(latest('refused')),
   }
   const goesOn = present({
     after_user: answer && goesOnAfterUser(latest('leave'), answer),
-    after_caller: answer && goesOnAfterCaller(silence!, answer),
+    after_caller: answer && (goesOnAfterCaller(silence!, answer) ?? goesOnAfterCancel(latest('leave'), answer)),
   })
   const isCanceling = Object.values(goesOn).includes(false)
   const usual = target.request === null ? undefined : survey.requests.get(target.request)
   const reactionTo = (kind: QuestionKind): Reaction | null => {
     const whole = answersTo(survey, target, kind).filter(isWhole)
-    const reactions = usual ? whole.map((trace) => readReaction(trace, usual.answer, isCanceling)) : []
+    const reactions = usual && !target.noWait ? whole.map((trace) => readReaction(trace, usual.answer, isCanceling)) : []
     // A breaker that remembers earlier faults can open before the last attempt.
     const [last, before] = reactions
     return before?.opens_breaker && before.attempts! > last!.attempts! ? before : (last ?? null)
@@ -45,6 +51,8 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
   )
   const setting = answer && provenSetting(latest('proof'), waitIn(latest('proof')))
   const slow = measureSlow(survey, target)
+  const deadline = measureDeadline(survey, target)
+  const reconnect = latest('reset')?.sending.reconnect
   return {
     link: target.link,
     call: target.call,
@@ -54,6 +62,9 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
     ...(target.isLate && { is_late: true }),
     ...(target.isCached && { is_cached: true }),
     usual_ms: Math.round(target.usualMs * 10) / 10,
+    ...(target.noWait && { no_wait: target.noWait }),
+    ...(deadline && { deadline }),
+    ...(reconnect && { reconnect: { is_seen: reconnect.isSeen, watched_ms: reconnect.watchedMs } }),
     waits: present(waits),
     after: present(Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, reactionTo(kind)]))),
     goes_on: goesOn,
@@ -73,6 +84,9 @@ function ownWait(silence: Trace | undefined, wait: Wait | null, shielded: Wait |
   return shielded ?? { ...wait, ms: null, seen: 'canceled' }
 }
 
+const hasOuterDeadline = ({ hits: [held] }: Trace): boolean =>
+  ancestorsOf(held!).some(({ deadlineMs }) => deadlineMs !== undefined)
+
 /** A caller that doesn't want the body closes the connection at once. That is no timeout. */
 const bodyWait = (wait: Wait | null, answer: Wait | null): Wait | null =>
   wait && wait.watched_ms < Math.min(2 * AT_ONCE_MS, (answer?.watched_ms ?? Infinity) / 2) ? null : wait
@@ -84,6 +98,13 @@ function goesOnAfterCaller({ hits: [held], untilMs }: Trace, own: Wait): boolean
   const tookMs = endOf(held!) - held!.atMs
   if (tookMs < Infinity && isLonger(own.watched_ms, tookMs)) return false
   return Math.min(endOf(held!), untilMs) > leftMs + AT_ONCE_MS || null
+}
+
+/** Returns null unless the user's leaving has canceled the stream of the outer call. */
+function goesOnAfterCancel(trace: Trace | undefined, own: Wait): boolean | null {
+  const outer = trace?.hits[0]!.parent
+  const isCanceled = outer?.ending === 'given-up' && outer.stream !== undefined && !hasReachedDeadline(outer)
+  return isCanceled ? goesOnAfterUser(trace, own) : null
 }
 
 /** Returns null if the call has timed out too soon after the user left. */

@@ -51,7 +51,20 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
     return found && { sentence: say.repeatedWrite(caller, sent, found.attempts!, found.kind) }
   },
 
+  'no-reconnect'({ call: { reconnect, link }, caller }) {
+    if (!reconnect || reconnect.is_seen) return null
+    return { sentence: say.noReconnect(caller, calleeOf(link), reconnect.watched_ms) }
+  },
+
+  'deadline-not-passed'({ call: { deadline }, caller, name }) {
+    if (deadline?.outer?.inner !== 'longer') return null
+    const { link, left_ms: leftMs } = deadline.outer
+    return { sentence: say.deadlineNotPassed(caller, name, deadline.ms, callerOf(link), leftMs), outer: link }
+  },
+
   'inner-timeout'({ call, caller, name, outer }) {
+    // A deadline that is passed on is no timeout of this caller, and a longer one has its own flag.
+    if ((call.deadline?.outer?.inner ?? 'shorter') !== 'shorter') return null
     const timeoutMs = call.waits.answer?.ms ?? null
     if (!outer || timeoutMs === null || timeoutMs < outer.timeoutMs * (1 - TOLERANCE)) return null
     const goesOn = call.goes_on.after_caller === true
@@ -83,14 +96,15 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
 
   'partial-timeout'({ call, link, caller, name }) {
     const timeoutMs = call.waits.answer?.ms ?? null
-    if (timeoutMs === null || call.kind === 'delivery') return null
-    const { connect, stall } = call.waits
+    // A deadline limits the whole call, even if the socket goes on connecting.
+    if (timeoutMs === null || call.kind === 'delivery' || call.deadline?.ms) return null
+    const { connect, stall, refused } = call.waits
     const isEndless = (wait: typeof stall): boolean => wait?.seen === 'still-waiting' && wait.watched_ms > 2 * timeoutMs
     // Nothing shows whether a caller reads the body of an answer for which nobody waits.
     if (isEndless(stall) && !call.is_late)
       return { sentence: say.noBodyTimeout(caller, name, timeoutMs, stall!.watched_ms) }
-    if (!isEndless(connect)) return null
-    return { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, connect!.watched_ms) }
+    const endless = [connect, refused].find(isEndless)
+    return endless ? { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, endless.watched_ms) } : null
   },
 
   'no-cap'({ call, caller, sent }) {
@@ -127,7 +141,7 @@ export function findFlags(measured: Measured): TimeoutFlag[] {
       })
       if (!first) return []
       const { link, call, outer } = first
-      const isOfLink = kind === 'idle-race' || call === null
+      const isOfLink = kind === 'idle-race' || kind === 'no-reconnect' || call === null
       const also =
         isOfLink || !traitsOf(own[0]!.link.protocol).callsApplication ? [] : others.flatMap((one) => one.call ?? [])
       const sentence = also.length > 0 ? message.grammar.sentences([first.sentence, say.also(also)]) : first.sentence

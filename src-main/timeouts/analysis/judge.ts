@@ -54,24 +54,24 @@ function measureLink(link: string, survey: Survey, rounds: readonly Round[], lon
   const targets = survey.targets.filter((target) => target.link === link)
   const calls = targets.map((target) => measureCall(survey, target)).filter(hasFigures)
   const timeoutsMs = calls.flatMap(({ waits }) => (waits.answer ? [waits.answer.ms] : []))
-  if (timeoutsMs.length === 0) return null
+  if (timeoutsMs.length === 0 && !(calls.length > 0 && targets.every(({ noWait }) => noWait))) return null
   const mostAfter = (kind: keyof CallTimeouts['after']): number | null =>
     Math.max(0, ...calls.map(({ after }) => after[kind]?.attempts ?? 0)) || null
   const idle = measureIdle(rounds, link, longestMs)
   return {
     link,
     protocol: targets[0]!.protocol ?? null,
-    timeout_ms: timeoutsMs.includes(null) ? null : Math.max(...(timeoutsMs as number[])),
+    ...(timeoutsMs.length > 0 && { timeout_ms: timeoutsMs.includes(null) ? null : Math.max(...(timeoutsMs as number[])) }),
     attempts: Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, mostAfter(kind)])) as LinkTimeouts['attempts'],
     ...(idle && { idle }),
     calls,
   }
 }
 
-const showsOwnWait = ({ waits }: CallTimeouts): boolean =>
-  waits.answer !== undefined && waits.answer.seen !== 'canceled'
+const showsOwnWait = ({ waits, no_wait }: CallTimeouts): boolean =>
+  no_wait !== undefined || (waits.answer !== undefined && waits.answer.seen !== 'canceled')
 
-const hasFigures = ({ waits, after }: CallTimeouts): boolean => Object.keys({ ...waits, ...after }).length > 0
+const hasFigures = ({ waits, after, no_wait }: CallTimeouts): boolean => no_wait !== undefined || Object.keys({ ...waits, ...after }).length > 0
 
 function failedRequests(names: readonly string[], { requests }: Survey): NotMeasured[] {
   return names.flatMap((name) => {

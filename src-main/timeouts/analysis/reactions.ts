@@ -82,6 +82,7 @@ export function readReaction(trace: Answered, usual: SeenAnswer | null, isCancel
   return {
     attempts: isCounted ? chain.length : null,
     ...(cutShort && { cut_short: cutShort }),
+    ...(hits[0]!.status !== undefined && hits[0]!.error !== undefined && { error: hits[0]!.error }),
     pauses_ms: isCounted ? pausesOf(trace) : [],
     total: sending.question!.target.hasLookalikes ? null : hits.length,
     repeated_on: repeatedLinks(hits),
@@ -119,9 +120,9 @@ function repeatedLinks(hits: readonly TracedCall[]): string[] {
   return [...new Set(repeated.map(([first]) => first!.link))]
 }
 
-/** A statement in a transaction is undone with its connection. Other writes are safe by their kind, or by their key. */
+/** A statement in a transaction is undone with its connection. Other writes are safe by their kind, or by their key. An opaque call may be a read. */
 function mayActTwice([first, second]: readonly TracedCall[]): boolean {
-  if (!first?.isChanging || !second || first.call === null || first.transaction !== undefined) return false
+  if (!first?.isChanging || first.kind === 'opaque' || !second || first.call === null || first.transaction !== undefined) return false
   const hasSameKey = first.keyHash !== undefined && first.keyHash === second.keyHash
   return !hasSameKey && !traitsOf(first.protocol).idempotent?.test(first.call)
 }

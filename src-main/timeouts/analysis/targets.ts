@@ -46,17 +46,14 @@ function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Ta
   const trace = traces.at(-1)!
   const counts = groups.map(({ length }) => length)
   const lasts = groups.map((calls) => calls.at(-1)!)
-  const { link, call, protocol, kind, atMs } = lasts.at(-1)!
+  const { link, call, atMs } = lasts.at(-1)!
   const isLate = (one: TracedCall): boolean => !endsWithin(one, one.parent)
   const isOnOneConnection = groups.length > 1 && new Set(groups.flat().map(({ connection }) => connection)).size === 1
   const chain = [lasts.at(-1)!, ...ancestorsOf(lasts.at(-1)!)]
   const awaited = chain.slice(1, chain.findIndex(isLate) + 1).filter((one) => one !== trace.root)
   const timed = call === null ? groups.map((calls) => calls.reduce((sum, { tookMs }) => sum + tookMs, 0)) : null
   return {
-    link,
-    call,
-    ...(protocol && { protocol }),
-    ...(kind && { kind }),
+    ...factsOf(lasts.at(-1)!),
     request: trace.sending.request,
     // On a new connection that can't be read, a handshake comes first. On an old one, the call itself does.
     nth: call === null && isOnOneConnection ? 1 : Math.min(...counts),
@@ -67,10 +64,24 @@ function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Ta
     usualMs: median(timed ?? lasts.map(({ tookMs }) => tookMs))!,
     nextMs: Math.min(...lasts.map((last, at) => untilNextMs(last, traces[at]!))),
     outerMs: median(lasts.map(({ parent }) => parent?.tookMs ?? 0))!,
+    sinceOuterMs: median(lasts.map((last) => last.atMs - (last.parent ?? last).atMs))!,
     isLate: lasts.every(isLate),
     isCached: false,
     hasLookalikes: call === null ? isOnOneConnection && Math.max(...counts) > 1 : new Set(counts).size > 1,
   }
+}
+
+function factsOf({ link, call, protocol, kind, isPushed, ending, stream, message }: RoundCall) {
+  const noWait = isPushed ? 'pushed' : ending === 'sent' && 'unconfirmed'
+  return {
+    link,
+    call,
+    ...(protocol && { protocol }),
+    ...(kind && { kind }),
+    ...(noWait && { noWait }),
+    ...(stream !== undefined && { hasStream: true }),
+    ...(message && { isMessage: true }),
+  } satisfies Partial<Target>
 }
 
 function untilNextMs(call: TracedCall, { calls }: Trace): number {
@@ -83,25 +94,15 @@ function untilNextMs(call: TracedCall, { calls }: Trace): number {
 export function backgroundTargets(calls: readonly RoundCall[]): Target[] {
   const begun = calls.filter(({ atMs, isLogin }) => atMs >= 0 && !isLogin)
   return Array.from(Map.groupBy(begun, keyOf).values(), (same) => {
-    const { link, call, protocol, kind } = same[0]!
     const usualMs = median(same.map(({ tookMs }) => tookMs))!
-    const facts = {
-      link,
-      call,
-      ...(protocol && { protocol }),
-      ...(kind && { kind }),
-      atMs: 0,
-      usualMs,
-      nextMs: 0,
-      outerMs: 0,
-    }
+    const facts = { ...factsOf(same[0]!), atMs: 0, usualMs, nextMs: 0, outerMs: 0 }
     const none = { behind: [], outer: [], before: [] }
     return { ...facts, ...none, request: null, nth: 1, isLate: true, isCached: false, hasLookalikes: true }
   })
 }
 
 /**
- * Chooses each route of an application, and a read and a write of a store.
+ * Chooses each route of an application, and a read, a write and a pushed delivery of a store. A call that waits is preferred.
  * @param reserves count only on links that have no other candidate
  */
 export function chooseTargets(
@@ -113,10 +114,11 @@ export function chooseTargets(
   const byLink = Array.from(Map.groupBy(all, ({ link }) => link).values(), (own) => {
     const named = own.filter(({ call }) => call !== null)
     const distinct = [...Map.groupBy(named.length > 0 ? named : own, keyOf).values()].map(([first]) => first!)
-    if (traitsOf(distinct[0]!.protocol).callsApplication) return distinct
+    const routes = distinct.filter(({ kind }) => kind !== 'housekeeping')
+    if (traitsOf(distinct[0]!.protocol).callsApplication) return routes.length > 0 ? routes : distinct.slice(0, 1)
     const usable = distinct.some(({ isCached }) => !isCached) ? distinct.filter(({ isCached }) => !isCached) : distinct
-    const firstOf = (wanted: Target['kind']): Target[] => usable.filter(({ kind }) => kind === wanted).slice(0, 1)
-    const work = [...firstOf('read'), ...firstOf('write')]
+    const firstOf = (wanted: Target['kind']): Target[] => usable.filter(({ kind }) => kind === wanted).toSorted((a, b) => Number(!!a.noWait) - Number(!!b.noWait)).slice(0, 1)
+    const work = [...firstOf('read'), ...firstOf('write'), ...usable.filter(({ noWait }) => noWait === 'pushed').slice(0, 1)]
     return work.length > 0 ? work : [firstOf('delivery')[0] ?? usable[0]!]
   })
   return {

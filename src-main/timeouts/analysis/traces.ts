@@ -1,6 +1,7 @@
 /**
  * Finds out which request has caused each call of a round, and through which outer call. With one request under way,
  * all calls are its own. With several, all but one usually wait for a held call, so they can't have made a new one.
+ * A message carries its request to a consumer: a delivery belongs to the request that has published it.
  */
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { Round, RoundCall, Sending } from '@shared/run/records/round'
@@ -37,6 +38,8 @@ export interface Trace {
 interface OpenTrace extends Trace {
   /** by service: the latest call or request that has reached it, and earlier ones that still wait */
   received: Map<string, TracedCall[]>
+  /** by service: the latest of its messages that the service has got. No call waits for that work, so it is no parent */
+  consumed: Map<string, TracedCall>
 }
 
 export const keyOf = ({ link, call }: CallOnLink): string => `${link} ${call ?? ''}`
@@ -73,12 +76,16 @@ export function traceRound(
     const begun = traces.filter(({ sending }) => sending.atMs <= call.atMs && sending.request !== null)
     const working = begun.filter((trace) => isWorkingAt(trace, call))
     const candidates = working.length > 0 || background.has(keyOf(call)) ? working : begun
-    const owner = call.hitFor === undefined ? latestOf(candidates, call, working.length > 0) : traces[call.hitFor]
+    const owner =
+      call.hitFor === undefined
+        ? (publisherOf(call, begun) ?? latestOf(candidates, call, working.length > 0))
+        : traces[call.hitFor]
     if (!owner) unowned.push(call)
     else add(owner, call)
     markMixed([...new Set([...working, ...(owner ? [owner] : [])])], call)
   }
-  return { traces: traces.map(({ received: _received, ...trace }) => clipped(dated(trace))), unowned }
+  const closed = traces.map(({ received: _received, consumed: _consumed, ...trace }) => trace)
+  return { traces: closed.map((trace) => clipped(dated(withRefusal(trace)))), unowned }
 }
 
 function emptyTrace(sending: Sending, tookMs: number): OpenTrace {
@@ -90,6 +97,7 @@ function emptyTrace(sending: Sending, tookMs: number): OpenTrace {
     sending,
     root: to === null ? null : root,
     received: new Map(to === null ? [] : [[to, [root]]]),
+    consumed: new Map(),
     calls: [],
     hits: [],
     untilMs: endMs ?? tookMs,
@@ -105,10 +113,32 @@ function parentOf({ received }: OpenTrace, { link, atMs }: RoundCall): TracedCal
   return open.findLast(({ isBackground }) => !isBackground) ?? open.at(-1) ?? got.at(-1) ?? null
 }
 
-/** Whether the caller of a call had an open request of this trace, which was not waiting for a held call. */
+/** Returns the trace that has published the message of a delivery. Equal messages arrive in the order of their publishes. */
+function publisherOf({ isPushed, message, link }: RoundCall, traces: readonly OpenTrace[]): OpenTrace | undefined {
+  if (!isPushed || !message) return undefined
+  const counted = traces.flatMap((trace) => {
+    const same = trace.calls.filter((one) => one.message?.hash === message.hash)
+    const published = same.filter((one) => !one.isPushed && !one.isWithheld).length
+    const delivered = same.filter((one) => one.isPushed && one.link === link).length
+    return published > 0 ? { trace, isDue: delivered < published } : []
+  })
+  return (counted.find(({ isDue }) => isDue) ?? counted.at(-1))?.trace
+}
+
+/** Whether the caller of a call had a message of this trace that it had not acknowledged, and no held call for it. */
+function isConsumingAt({ consumed, hits }: OpenTrace, { link, atMs }: RoundCall): boolean {
+  const delivery = consumed.get(callerOf(link))
+  if (!delivery) return false
+  // With automatic acknowledgement, nothing shows when the work ends.
+  const endMs = delivery.ending === 'sent' ? delivery.atMs + CAUSE_WITHIN_MS : endOf(delivery)
+  return endMs > atMs && !hits.some((hit) => hit.atMs >= delivery.atMs && endOf(hit) > atMs)
+}
+
+/** Whether the caller of a call had an open request or message of this trace, which was not waiting for a held call. */
 function isWorkingAt(trace: OpenTrace, call: RoundCall): boolean {
+  if (call.isPushed) return false
   const parent = parentOf(trace, call)
-  if (!parent || endOf(parent) <= call.atMs) return false
+  if (!parent || endOf(parent) <= call.atMs) return isConsumingAt(trace, call)
   const isWaiting = (hit: TracedCall): boolean =>
     [hit, ...ancestorsOf(hit)].some((one) => one.parent === parent && endOf(one) > call.atMs)
   return !trace.hits.some(isWaiting)
@@ -134,11 +164,12 @@ function hasGoneOnWith(trace: OpenTrace, call: RoundCall): boolean {
 }
 
 function add(trace: OpenTrace, call: RoundCall): void {
-  const traced = { ...call, parent: parentOf(trace, call) }
+  const traced = { ...call, parent: call.isPushed ? null : parentOf(trace, call) }
   trace.calls.push(traced)
   // A retry on a connection that is silent already reaches no fault.
   const isBehindHit = call.isWithheld && trace.hits.some((hit) => keyOf(hit) === keyOf(call))
   if (call.hitFor === undefined ? isBehindHit : !call.isBefore) trace.hits.push(traced)
+  else if (call.isPushed) trace.consumed.set(callerOf(call.link), traced)
   else if (!call.isWithheld)
     trace.received.set(calleeOf(call.link), [
       ...(trace.received.get(calleeOf(call.link)) ?? []).filter((one) => endOf(one) > call.atMs),
@@ -152,6 +183,23 @@ function markMixed(traces: readonly Trace[], call: RoundCall): void {
   const isRetry = ({ hits: [first], untilMs }: Trace): boolean =>
     first !== undefined && first.atMs < call.atMs && call.atMs < untilMs && keyOf(first) === keyOf(call)
   for (const trace of traces) trace.isMixed ||= isRetry(trace) || call.hitFor !== undefined
+}
+
+/**
+ * Adds the call that waits for a service which refuses connections. No tap sees it. It begins at its usual time, and ends
+ * when its caller answers.
+ */
+function withRefusal(trace: Trace): Trace {
+  const { sending, root, calls } = trace
+  if (sending.question?.kind !== 'refused') return trace
+  const { link, call, outer, sinceOuterMs = 0, usualMs, outerMs } = sending.question.target
+  const parent = outer[0] ? calls.find((one) => keyOf(one) === keyOf(outer[0]!)) : root
+  if (!parent || calls.some((one) => one.link === link && one.ending === 'answered')) return trace
+  const workMs = sending.answer?.outcome === 'ok' ? outerMs - usualMs : sinceOuterMs
+  const ending = parent.ending === 'answered' ? 'given-up' : parent.ending === 'open' ? 'open' : 'cut'
+  const tookMs = Math.max(1, parent.tookMs - workMs)
+  const atMs = parent.atMs + Math.min(sinceOuterMs, ending === 'open' ? Infinity : parent.tookMs)
+  return { ...trace, hits: [{ link, call, atMs, tookMs, ending, parent }] }
 }
 
 /**

@@ -2,6 +2,7 @@
 import { callerOf } from '@shared/call-by-call/settings'
 import type { Round } from '@shared/run/records/round'
 import type { Wait } from '@shared/timeouts/timeouts'
+import type { QuestionKind } from '@shared/vocabulary/timeouts'
 import { ancestorsOf, endOf, lastEventMs, type Trace, type TracedCall } from './traces'
 
 /** A busy computer can put this much time between two things that a program does at once. */
@@ -21,7 +22,7 @@ export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null 
   const { kind, target } = trace.sending.question!
   const { patienceMs = Infinity } = trace.sending
   const closedMs = endOf(held) - held.atMs
-  const wentOnMs = wentOnAfterMs(trace)
+  const wentOnMs = kind === 'refused' ? null : wentOnAfterMs(trace)
   const isNeeded = kind === 'stall' || kind === 'trickle' || target.call === null
   if (isNeeded && isUnawaited(trace)) return null
   const wait = (ms: number | null, seen: Wait['seen']): Wait => ({
@@ -33,7 +34,14 @@ export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null 
   if (closedMs === Infinity) return wait(null, 'still-waiting')
   if ((held.blurMs ?? 0) > Math.max(AT_ONCE_MS, TOLERANCE * closedMs)) return null
   const hasExited = exits.some(({ service, atMs }) => service === callerOf(held.link) && isJustBefore(held, atMs))
-  return wait(closedMs, hasExited ? 'exited' : kind === 'connect' ? 'stopped-connecting' : 'closed')
+  return wait(closedMs, hasExited ? 'exited' : (ENDS[kind] ?? (held.stream === undefined ? 'closed' : 'ended-stream')))
+}
+
+/** how these waits show their end */
+const ENDS: Partial<Record<QuestionKind, Wait['seen']>> = {
+  connect: 'stopped-connecting',
+  dead: 'closed',
+  refused: 'answered',
 }
 
 const isJustBefore = (call: TracedCall, exitMs: number): boolean => Math.abs(exitMs - endOf(call)) <= EXIT_WITHIN_MS
@@ -101,9 +109,13 @@ export function outerLeftMs(call: TracedCall): number | null {
   return leftMs < Infinity && leftMs <= endOf(call) + AT_ONCE_MS ? leftMs : null
 }
 
+/** Whether a call has lasted for as long as it has said that it would wait. */
+export const hasReachedDeadline = ({ deadlineMs, tookMs }: TracedCall): boolean =>
+  deadlineMs !== undefined && !isLonger(deadlineMs, tookMs)
+
 /** Whether the held call has ended so soon after an outer one that it may have been canceled. */
 export function mayBeCanceled({ hits: [held] }: Trace): boolean {
-  if (held?.ending !== 'given-up') return false
+  if (held?.ending !== 'given-up' || hasReachedDeadline(held)) return false
   const left = ancestorsOf(held).filter(({ ending }) => ending === 'given-up')
   return left.some((outer) => endOf(held) - endOf(outer) >= -AT_ONCE_MS && endOf(held) - endOf(outer) <= 1_000)
 }

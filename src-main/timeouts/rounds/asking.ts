@@ -1,12 +1,12 @@
 /** Asks questions in rounds. A question that has got in the way of another one is asked again, alone if need be. */
 import { traitsOf } from '@shared/protocols/protocols'
-import type { Target } from '@shared/run/records/round'
+import type { Question, Target } from '@shared/run/records/round'
 import { isFailure } from '@shared/vocabulary/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
 import { isKeptBusy } from '../analysis/idle'
 import { isWhole, QUIET_MS } from '../analysis/reactions'
-import { endOf, keyOf, LATE_WITHIN_MS, type Trace } from '../analysis/traces'
-import { AT_ONCE_MS, isLonger, isSpoiled, readWait, TOLERANCE, wentOnAfterMs } from '../analysis/waits'
+import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, type Trace, type TracedCall } from '../analysis/traces'
+import { AT_ONCE_MS, hasReachedDeadline, isLonger, isSpoiled, readWait, TOLERANCE, wentOnAfterMs } from '../analysis/waits'
 import type { Bench } from './bench'
 import { BLOCKED_AFTER_MS, type Launched, Launcher, needsControl, type Pending } from './launcher'
 import type { LiveRound } from './live-round'
@@ -15,6 +15,10 @@ import type { LiveRound } from './live-round'
 const MISSES_MAX = 2
 /** A short wait for a connection may be off by this much. */
 const BLUR_MS_MAX = 50
+/** The calls of a connection that is closed end within this time. */
+const TOGETHER_WITHIN_MS = 2
+/** Several clients of RabbitMQ connect again after 5 s. */
+const RECONNECTS_WITHIN_MS = 12_000
 
 export class Asking {
   /** whether connections have been left idle for long enough */
@@ -117,12 +121,18 @@ export class Asking {
     const isCalm = await this.untilCalm(round, chosen)
     bench.keep(round)
     if (!isCalm) await bench.restart(targets, true)
-    const leftOut = await bench.recover(targets)
+    const reconnecting = launched.find(({ pending }) => mayStayDisconnected(pending.question))
+    const watchedMs = Math.min(bench.section.longestMs, RECONNECTS_WITHIN_MS)
+    const { leftOut, hasRestarted } = await bench.recover(targets, reconnecting && watchedMs)
     // A process may exit a moment after its answer.
     const crashed = bench.takeCrashed()
     if (round.exits.length === 0 && !round.wasCutOff && chosen[0]?.isAlone)
       round.exits.push(...crashed.map((service) => ({ service, atMs: round.nowMs() })))
-    if (crashed.length === 0 && isCalm) markBreakers(round, launched, leftOut)
+    if (crashed.length === 0 && isCalm) {
+      markBreakers(round, launched, leftOut)
+      if (reconnecting && !bench.halt.reason && !bench.broken.has(targets[0]!.request!))
+        round.sendings[reconnecting.index]!.reconnect = { isSeen: !hasRestarted, watchedMs }
+    }
     bench.save()
   }
 
@@ -145,6 +155,11 @@ export class Asking {
     if (kind === 'reset') this.missed.add(keyOf(target))
     return []
   }
+}
+
+/** A client of a broker keeps one connection, and its library may leave it to the application to open another. */
+function mayStayDisconnected({ kind, target }: Question): boolean {
+  return kind === 'reset' && target.isMessage === true && !target.isCached && target.behind.length === 0
 }
 
 /** A store that is left out is more likely being connected to again. A call that looks like a poll may be overlooked. */
@@ -170,7 +185,20 @@ function unanswered(round: LiveRound, launched: readonly Launched[]): Pending[] 
   ]
 }
 
+/**
+ * Whether a held call may have ended only because it shares its connection: the lab has reset that, or the caller has
+ * closed it for another call.
+ */
+function endsWithAnother(held: TracedCall, { traces }: LiveRound): boolean {
+  if ([held, ...ancestorsOf(held)].some(({ stream, ending }) => stream !== undefined && ending === 'cut')) return true
+  if (held.stream === undefined || held.ending !== 'given-up' || hasReachedDeadline(held)) return false
+  const isCause = (other: TracedCall): boolean =>
+    other !== held && other.connection === held.connection && Math.abs(endOf(other) - endOf(held)) <= TOGETHER_WITHIN_MS
+  return traces.some(({ hits }) => hits.some(isCause))
+}
+
 function isUnclear(trace: Trace, { question: { kind, target }, afterwards }: Pending, round: LiveRound): boolean {
+  if (endsWithAnother(trace.hits[0]!, round)) return true
   if (kind === 'silence') return target.request !== null && (!isWhole(trace) || wentOnAfterMs(trace) !== null)
   const { blurMs = 0, tookMs } = trace.hits[0]!
   // A busy computer looks up its sockets too slowly, the more so the more of them connect.

@@ -38,6 +38,12 @@ export interface BenchListener {
   note(text: Text): void
 }
 
+export interface Recovery {
+  /** the keys of the calls that were left out at first */
+  leftOut: Set<string>
+  hasRestarted: boolean
+}
+
 export class Bench implements RoundContext {
   readonly section: TimeoutsSection
   readonly nodes: Nodes
@@ -168,21 +174,23 @@ export class Bench implements RoundContext {
 
   /**
    * Sends the requests of these calls without a fault until they work as before, and restarts the callers if they don't.
-   * @returns the keys of the calls that were left out at first
+   * @param byItselfMs the time until that restart
    */
-  async recover(targets: readonly Target[]): Promise<Set<string>> {
+  async recover(targets: readonly Target[], byItselfMs = BY_ITSELF_MS): Promise<Recovery> {
     const leftOut = new Set<string>()
+    let hasRestarted = false
     for (const [name, own] of Map.groupBy(targets, ({ request }) => request)) {
       if (name === null || this.broken.has(name)) continue
       // A good answer is not enough: behind an open breaker, a fallback may give it.
       const keys = own.flatMap((target) => (target.isCached ? [] : keyOf(target.behind[0] ?? target)))
-      if (await this.untilWorking(name, keys, BY_ITSELF_MS, leftOut)) continue
+      if (await this.untilWorking(name, keys, byItselfMs, leftOut)) continue
+      hasRestarted = true
       await this.restart(own, true)
       if ((await this.untilWorking(name, [], AFTER_RESTART_MS)) || this.halt.reason) continue
       this.broken.add(name)
       this.listener.note(say.broken(name))
     }
-    return leftOut
+    return { leftOut, hasRestarted }
   }
 
   /** Restarts the services that make these calls, or the calls that lead to them. */
@@ -238,7 +246,10 @@ export class Bench implements RoundContext {
       const isWaiting = calls.some(({ ending, kind }) => ending === 'open' && kind !== 'delivery')
       return expected !== null && expected.every(hasCome) && !isWaiting && round.silenceMs >= QUIET_MS
     }
-    await round.until(isComplete, lateMs)
+    const hasPublished = (): boolean => round.traces[0]!.calls.some(({ message }) => message)
+    // A consumer may have a port, so only a message shows that there is a worker.
+    if (!(await round.until(isComplete, lateMs)) && !this.halt.reason && lateMs < LATE_WITHIN_MS && hasPublished())
+      await round.until(isComplete, LATE_WITHIN_MS - lateMs)
     this.keep(round)
     return (
       round.traces[0] ?? { sending: round.sendings[0]!, root: null, calls: [], hits: [], untilMs: 0, isMixed: false }

@@ -29,8 +29,10 @@ export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Faul
     case 'slow':
       return namedBy && { fault: SLOW_ANSWER }
     case 'connect':
+    case 'refused':
       return null
     case 'silence':
+    case 'dead':
     case 'own-timeout':
     case 'awaited':
     case 'leave':

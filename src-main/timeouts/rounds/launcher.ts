@@ -4,7 +4,7 @@
  */
 import { callerOf } from '@shared/call-by-call/settings'
 import type { Question } from '@shared/run/records/round'
-import { isFailure } from '@shared/vocabulary/timeouts'
+import { isFailure, isLinkWait } from '@shared/vocabulary/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
 import { isOver } from '../analysis/reactions'
 import { endOf, LATE_WITHIN_MS, type TracedCall } from '../analysis/traces'
@@ -35,7 +35,7 @@ export interface Pending {
   isOptional?: boolean
   /** the first pause of its caller, for which a retry is awaited after the fault has ended */
   pauseMs?: number
-  /** only for `connect`: the wait for an answer, and the links that the request goes on to after a failure */
+  /** only for `connect` and `refused`: the longest time that can be its own, and the links that the request goes on to after a failure */
   afterwards?: { timeoutMs: number; links: readonly string[] }
   /** how often its call has not come */
   misses?: number
@@ -72,7 +72,7 @@ export class Launcher {
     const { target } = pending.question
     const isCutOff = [target.link, ...target.before].some((link) => round.isUnreachable(link))
     const isFull = this.blockedCount >= BLOCKED_MAX || round.exits.length > 0
-    if (isCutOff || isFull || bench.halt.reason) return void this.deferred.push(pending)
+    if (isCutOff || isFull || this.needsBusyConnection(pending.question) || bench.halt.reason) return void this.deferred.push(pending)
     const request = target.request === null ? null : this.take(target.request)
     if (request === undefined) return void this.missed.push(pending)
     const others = this.launched.flatMap(({ index }) =>
@@ -87,7 +87,9 @@ export class Launcher {
       return void (await this.endFinished())
     }
     await this.withdraw(index)
-    if (!isInTheWay && (others.length === 0 || root?.ending !== 'open')) return void this.missed.push(pending)
+    // A consumer that takes one message at a time is blocked although the user has had the answer.
+    const isBlocked = root?.ending === 'open' || others.some(({ link }) => target.isLate && callerOf(link) === callerOf(target.link))
+    if (!isInTheWay && (others.length === 0 || !isBlocked)) return void this.missed.push(pending)
     const isAlone = others.length === 0 || round.sendings[index]!.blocksOthers === true
     if (!isAlone) this.blockedCount++
     this.deferred.push({ ...pending, isAlone })
@@ -119,6 +121,17 @@ export class Launcher {
     return over.length === watched.length
   }
 
+  /**
+   * Whether a question would break the connection of a call that waits for another one. To let a connection hang, the lab
+   * closes only those that a new call could use.
+   */
+  private needsBusyConnection({ kind, target }: Question): boolean {
+    if (!isLinkWait(kind)) return false
+    const isInTheWay = ({ link, ending, stream, isPushed }: TracedCall): boolean =>
+      link === target.link && ending === 'open' && !isPushed && (kind !== 'connect' || stream !== undefined)
+    return this.launched.some(({ index }) => this.round.traces[index]!.calls.some(isInTheWay))
+  }
+
   private take(name: string): HeldRequest | undefined {
     return this.requests.get(name)!.shift()
   }
@@ -127,7 +140,7 @@ export class Launcher {
   private async send({ question, isAlone, patienceMs }: Pending, request: HeldRequest | null): Promise<number> {
     const { bench, round } = this
     const { kind, target, isRetried } = question
-    const hitsRetries = isFailure(kind) && request !== null && (isAlone || isRetried)
+    const hitsRetries = isFailure(kind) && request !== null && !target.noWait && (isAlone || isRetried)
     const index = await round.ask(question, request, hitsRetries ? (isAlone ? 'always' : 'after-give-up') : undefined)
     Object.assign(round.sendings[index]!, { patienceMs }, isAlone && { isAlone })
     const lateMs = target.isLate ? LATE_WITHIN_MS : AT_ONCE_MS
@@ -139,6 +152,7 @@ export class Launcher {
     // The way to a fallback leads through all attempts of the call before it.
     await round.until(isDecided, withinMs + target.behind.length * bench.section.longestMs)
     if (!isAlone) await round.disarmBefore(index)
+    if (kind === 'dead' && round.traces[index]!.hits.length > 0) await round.makeDead(target.link)
     if (kind === 'leave') await round.watch(LEAVE_AFTER_MS).then(() => round.leave(index))
     if (hitsRetries && !isAlone) await round.watch(STAGGER_MS)
     return index

@@ -93,6 +93,7 @@ export class LiveRound implements Disposable {
       faults.map(({ id }) => id),
     )
     if (question.kind === 'connect') await this.unreachable.add(question.target, index)
+    if (question.kind === 'refused') await this.unreachable.refuse(question.target.link)
     const atMs = this.nowMs()
     await this.taps.arm(faults)
     return this.begin(request, { atMs: request ? this.nowMs() : atMs, question })
@@ -102,6 +103,10 @@ export class LiveRound implements Disposable {
   async disarmBefore(index: number): Promise<void> {
     const ids = this.armed.get(index)!.filter((id) => id !== String(index))
     if (ids.length > 0) await this.taps.disarm(ids)
+  }
+
+  makeDead(link: string): Promise<void> {
+    return this.unreachable.makeDead(link)
   }
 
   /** Lets the user close the connection. */

@@ -4,7 +4,7 @@ import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import { message } from '@shared/languages/message'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Question, Target } from '@shared/run/records/round'
-import type { CallTimeouts, TimeoutSetting } from '@shared/timeouts/timeouts'
+import { type CallTimeouts, inheritsDeadline, type TimeoutSetting } from '@shared/timeouts/timeouts'
 import type { QuestionKind } from '@shared/vocabulary/timeouts'
 import { briefName } from '../../call-by-call/search/calls'
 import { giveValues } from '../../cluster/new-values'
@@ -72,6 +72,7 @@ export class Measurement {
     await this.askAboutReuse()
     await this.askAboutLeaving()
     await this.askAboutOtherWaits()
+    await this.askAboutRefusals()
     await this.proveSettings()
   }
 
@@ -117,6 +118,7 @@ export class Measurement {
       return asking.askAll([{ question: { kind, target }, patienceMs: bench.section.longestMs, isAlone: true }])
     }
     await ask('reset')
+    if (target.noWait) return
     if (await this.turnsOutLate(target)) {
       target = { ...target, isLate: true }
       await bench.halt.orAfter(LATE_WITHIN_MS) // for the retries of the questions so far
@@ -212,8 +214,16 @@ export class Measurement {
     // The long waits may have shown polls that are too slow for the start.
     const slowPolls = this.measured().filter(({ target }) => target.request === null && !isAsked(target))
     const canceled = timed.filter(({ call }) => call.waits.answer!.seen === 'canceled')
-    const hasBody = ({ target }: Measured): boolean =>
-      faultFor('stall', target.protocol) !== null && target.kind !== 'delivery'
+    const hasBody = ({ target, call }: Measured): boolean =>
+      faultFor('stall', target.protocol) !== null &&
+      target.kind !== 'delivery' &&
+      !target.isMessage &&
+      // A stall without an end would keep the one connection from the questions about it.
+      !(target.hasStream && call.waits.answer!.seen === 'still-waiting')
+    // A heartbeat matters only where no timeout ends the wait.
+    const endless = timed.filter(
+      ({ target, call }) => traitsOf(target.protocol).hasHeartbeats && call.waits.answer!.seen === 'still-waiting',
+    )
     const trickles = timed.filter(hasBody).flatMap((one) => {
       const { ms, seen } = one.call.waits.answer!
       const patienceMs = Math.min(bench.section.longestMs, Math.max(TRICKLE_MS_MIN, TRICKLE_TIMES * (ms ?? Infinity)))
@@ -227,24 +237,43 @@ export class Measurement {
         ...timed.filter(hasBody).map((one) => this.otherWait(one, 'stall')),
         ...trickles,
       ]),
+      ...inSafeOrder(firstOfEachLink(endless).map((one) => this.pending(one, 'dead'))),
       ...inSafeOrder(await this.connectQuestions(timed)),
     ]
     bench.listener.step(say.stalling(bench.section.longestMs))
     await this.asking.askAll(questions)
   }
 
-  /** Of each link, the call is taken that has the fewest other links before it. */
+  /**
+   * Only the caller's own answer shows this wait. It has a round of its own, because a client backs off for longer the
+   * longer it is refused.
+   */
+  private async askAboutRefusals(): Promise<void> {
+    const { bench } = this
+    const isShown = ({ target: { protocol, request, isLate, behind } }: Measured): boolean =>
+      traitsOf(protocol).waitsForServer && request !== null && !isLate && behind.length === 0
+    const questions = firstOfEachLink(this.timed().filter(isShown)).map((one) => ({
+      ...this.pending(one, 'refused'),
+      afterwards: { timeoutMs: 0, links: this.linksAfterFailure(one.target) },
+    }))
+    if (questions.length === 0) return
+    bench.listener.step(say.refusing(bench.section.longestMs))
+    await this.asking.askAll(inSafeOrder(questions))
+  }
+
+  /** Returns the other links that the request of a call goes on to when that has failed. */
+  private linksAfterFailure(target: Target): string[] {
+    const { calls = [], hits = [] } = answersTo(this.bench.survey, target, 'reset')[0] ?? {}
+    return calls.flatMap(({ atMs, link }) => (atMs > hits[0]!.atMs && link !== target.link ? link : []))
+  }
+
   private async connectQuestions(timed: readonly Measured[]): Promise<Pending[]> {
-    const { cluster, survey } = this.bench
+    const { cluster } = this.bench
     const questions: Pending[] = []
     if (!platform.canHangConnections) return questions
-    for (const [link, own] of Map.groupBy(timed, ({ target }) => target.link)) {
-      if ((await cluster.system.serviceLinks!.connecting(link)) === null) continue
-      const first = own.toSorted(
-        (a, b) => a.target.before.length - b.target.before.length || a.target.atMs - b.target.atMs,
-      )[0]!
-      const { calls = [], hits = [] } = answersTo(survey, first.target, 'reset')[0] ?? {}
-      const links = calls.flatMap((call) => (call.atMs > hits[0]!.atMs && call.link !== link ? call.link : []))
+    for (const first of firstOfEachLink(timed)) {
+      if ((await cluster.system.serviceLinks!.connecting(first.target.link)) === null) continue
+      const links = this.linksAfterFailure(first.target)
       const timeoutMs = first.call.waits.answer!.ms
       questions.push({
         ...this.otherWait(first, 'connect'),
@@ -260,7 +289,7 @@ export class Measurement {
     const nameOf = ({ service, kind, name }: TimeoutSetting): string => `${service} ${kind} ${name}`
     const matched = this.timed().flatMap((one) => {
       const timeoutMs = one.call.waits.answer!.ms
-      const settings = timeoutMs === null ? [] : environment.settingsMatching(callerOf(one.target.link), timeoutMs)
+      const settings = timeoutMs === null || inheritsDeadline(one.call) ? [] : environment.settingsMatching(callerOf(one.target.link), timeoutMs)
       return settings.length > 0 ? { ...one, settings } : []
     })
     const distinct = new Map(matched.flatMap(({ settings }) => settings.map((one) => [nameOf(one), one] as const)))
@@ -291,9 +320,10 @@ export class Measurement {
     return (links?.includes(link) ?? true) && (slow === null || slow === call)
   }
 
+  /** Returns the calls that wait for an answer. */
   private measured(): Measured[] {
     const { survey } = this.bench
-    const targets = survey.targets.filter((target) => this.isWanted(target))
+    const targets = survey.targets.filter((target) => this.isWanted(target) && !target.noWait)
     return targets.map((target) => ({ target, call: measureCall(survey, target) }))
   }
 
@@ -310,7 +340,7 @@ export class Measurement {
     const isRetried = reactions.some(({ attempts, total }) => attempts! > 1 || total! > 1)
     const mayExit = Object.values(call.after).some(({ exited }) => exited)
     // A store blocks others through the connection that they share, which an attempt to connect doesn't have yet.
-    const isBlocking = call.blocks_others === true && (kind !== 'connect' || isByRoute(target))
+    const isBlocking = call.blocks_others === true && ((kind !== 'connect' && kind !== 'refused') || isByRoute(target))
     return {
       question: { kind, target, isRetried, links: this.linksOf(target) },
       patienceMs: this.bench.section.longestMs,
@@ -339,6 +369,13 @@ export class Measurement {
 }
 
 const isByRoute = ({ protocol }: Target): boolean => traitsOf(protocol).callsApplication
+
+/** Returns of each link the call that has the fewest other links before it. */
+const firstOfEachLink = (calls: readonly Measured[]): Measured[] =>
+  Array.from(
+    Map.groupBy(calls, ({ target }) => target.link).values(),
+    (own) => own.toSorted((a, b) => a.target.before.length - b.target.before.length || a.target.atMs - b.target.atMs)[0]!,
+  )
 
 /** Later calls come first, so that no request has to pass a held one. Cached calls precede all, before a request fills the cache. */
 const inSafeOrder = (questions: readonly Pending[]): Pending[] =>

@@ -1,8 +1,12 @@
-/** Lets new connections of links hang, and follows the sockets that try to connect. Open connections go on working. */
+/**
+ * Cuts links off until a round ends: new connections hang or are refused, or the open ones are dead. It follows the
+ * sockets that try to connect.
+ */
 import { setTimeout as delay } from 'node:timers/promises'
 import { callLinks, serviceOf } from '@shared/plan/topology/services'
 import type { RoundCall, Target } from '@shared/run/records/round'
 import type { Cluster } from '../../cluster/cluster'
+import type { RouteEffects } from '../../tap/messages'
 import { proxyName } from '../../tap/relay/proxy-name'
 
 /** The sockets are looked up so often that the error of a wait stays below this share of it. */
@@ -21,6 +25,8 @@ interface HangingLink {
 
 export class UnreachableLinks {
   private readonly links: HangingLink[] = []
+  /** the links that refuse connections, and those whose connections are dead */
+  private readonly others = new Set<string>()
   private isRestored = false
 
   constructor(
@@ -34,14 +40,27 @@ export class UnreachableLinks {
   }
 
   has(link: string): boolean {
-    return this.links.some(({ target }) => target.link === link)
+    return this.others.has(link) || this.links.some(({ target }) => target.link === link)
   }
 
-  /** Closes the idle connections of the link too, so that its next call needs a new one. */
+  /** Closes the connections of a link, and refuses new ones. */
+  async refuse(link: string): Promise<void> {
+    this.others.add(link)
+    await this.set(link, { isRefusing: true })
+    await delay(AFTER_CLOSING_MS)
+  }
+
+  /** Lets nothing pass the open connections of a link. They are reset when all faults are disarmed. */
+  async makeDead(link: string): Promise<void> {
+    this.others.add(link)
+    for (const proxy of this.proxiesOf(link)) await this.cluster.relay.makeDead(proxy, link)
+  }
+
+  /** Lets new connections hang. It closes the idle ones, so that its next call needs a new one. */
   async add(target: Target, hitFor: number): Promise<void> {
     const before = (await this.connecting(target.link)).map((id) => [id, null] as const)
     this.links.push({ target, hitFor, sockets: new Map(before), lookedMs: this.nowMs() })
-    await this.set(target.link, true)
+    await this.set(target.link, { isUnreachable: true })
     await this.cluster.relay.tellAll({ type: 'close-idle', link: target.link })
     // Some pools connect again at once.
     for (const endMs = this.nowMs() + AFTER_CLOSING_MS; this.nowMs() < endMs; await delay(5)) await this.look()
@@ -58,7 +77,7 @@ export class UnreachableLinks {
 
   async restore(): Promise<void> {
     this.isRestored = true
-    for (const { target } of this.links) await this.set(target.link, false)
+    for (const link of [...this.links.map(({ target }) => target.link), ...this.others]) await this.set(link, {})
   }
 
   private async follow(hanging: HangingLink): Promise<void> {
@@ -80,13 +99,14 @@ export class UnreachableLinks {
     return (await this.cluster.system.serviceLinks!.connecting(link)) ?? []
   }
 
-  private async set(link: string, isUnreachable: boolean): Promise<void> {
-    const { settings, relay, links } = this.cluster
+  private async set(link: string, effects: Partial<RouteEffects>): Promise<void> {
+    const { relay, links } = this.cluster
+    for (const proxy of this.proxiesOf(link)) await relay.setEffects(proxy, { ...links.toxics.effectsOf(proxy), ...effects })
+  }
+
+  private proxiesOf(link: string): string[] {
+    const { settings } = this.cluster
     const nameOf = (node: string): string => serviceOf(settings, node)!.name
-    for (const { from, to } of callLinks(settings)) {
-      if (`${nameOf(from)}->${nameOf(to)}` !== link) continue
-      const proxy = proxyName(from, to)
-      await relay.setEffects(proxy, { ...links.toxics.effectsOf(proxy), ...(isUnreachable && { isUnreachable }) })
-    }
+    return callLinks(settings).flatMap(({ from, to }) => (`${nameOf(from)}->${nameOf(to)}` === link ? proxyName(from, to) : []))
   }
 }

@@ -22,6 +22,7 @@ export const timeoutReport = {
 
   notMeasured: 'not measured',
   noneWithin: (ms: number) => `none within ${duration(ms)}`,
+  noWait: { unconfirmed: 'waits for no answer', pushed: 'only receives' },
   atLeast: (attempts: number) => `≥ ${attempts}`,
   times: (timeout: string, attempts: string) => `${timeout} × ${attempts}`,
   triesOnErrors: (timeout: string, attempts: string) => `${timeout}, ${attempts} tries on errors`,
@@ -43,6 +44,8 @@ export const timeoutReport = {
     kinds: {
       'no-timeout': 'No timeout seen',
       'repeated-write': 'Repeated write',
+      'no-reconnect': 'No reconnect seen',
+      'deadline-not-passed': 'Deadline not passed on',
       'inner-timeout': 'Inner wait too long',
       'retry-cannot-fit': 'Retries don’t fit',
       'layered-retries': 'Retries in several layers',
@@ -68,6 +71,7 @@ export const timeoutReport = {
     uncounted: 'attempts not counted',
     waitsForWork: 'waits for work',
     canceled: 'canceled by its caller',
+    inherited: 'deadline passed on',
     flags: (numbers: readonly number[]) => `${numbers.length === 1 ? 'flag' : 'flags'} ${numbers.join(', ')}`,
     caption:
       'Each bar is one attempt, up to its timeout, and each gap is a pause. An arrow means that the wait had not ended. A bar is hollow and red after an outer caller has given up. Each request has its own scale.',
@@ -88,6 +92,8 @@ export const timeoutReport = {
     answer: 'Answer',
     stall: 'Stalled body',
     trickle: 'Trickling body',
+    dead: 'Dead connection',
+    refused: 'Service down',
   } satisfies Record<WaitKind, string>,
   failures: {
     reset: 'After a reset',
@@ -95,6 +101,8 @@ export const timeoutReport = {
     throttled: 'After a 429',
     silence: 'After silence',
   } satisfies Record<FailureKind, string>,
+  afterCode: (code: string) => `After ${code}`,
+  afterThrottling: 'After throttling',
 
   link: {
     columns: { figure: 'Figure', value: 'Result', seen: 'How it was seen' },
@@ -109,9 +117,13 @@ export const timeoutReport = {
       answer: 'The call got no answer.',
       stall: 'The answer stopped after its head.',
       trickle: 'The answer arrived byte by byte.',
+      dead: 'Nothing passed the connection any more, not even a ping.',
+      refused: 'The service refused connections.',
     } satisfies Record<WaitKind, string>,
     seen: {
       closed: 'The caller closed the connection.',
+      'ended-stream': 'The caller canceled the call, or closed its connection.',
+      answered: 'The caller answered its own caller. The time includes all attempts.',
       'went-on': 'The caller went on, but left the connection open. The time may include a pause.',
       'stopped-connecting': 'The caller closed its socket.',
       exited: 'The caller’s process exited.',
@@ -124,6 +136,27 @@ export const timeoutReport = {
       throttled: 'Each attempt got a 429 with Retry-After.',
       silence: 'No attempt got an answer.',
     } satisfies Record<FailureKind, string>,
+    noWait: {
+      unconfirmed: 'The caller asks for no confirmation, so it doesn’t learn whether the call has arrived.',
+      pushed: 'The broker begins this call, and the consumer acknowledges it.',
+    },
+    deadline: {
+      name: 'Stated deadline',
+      none: 'none',
+      seen: 'It is read from the call itself.',
+      comparison: {
+        shorter: (link: string, leftMs: number) => `It is shorter than the ${duration(leftMs)} that were left on ${link}.`,
+        same: (link: string, leftMs: number) => `It equals the ${duration(leftMs)} that were left on ${link}.`,
+        longer: (link: string, leftMs: number) => `Only ${duration(leftMs)} were left on ${link}.`,
+      },
+    },
+    reconnect: {
+      name: 'After a reset',
+      result: (isSeen: boolean, watchedMs: number) =>
+        isSeen ? 'the caller reconnects' : `no reconnect within ${duration(watchedMs)}`,
+      seen: 'The lab reset the connection, and sent requests until the call came again.',
+    },
+    gotCode: (code: string, hasPushback: boolean) => `Each attempt got ${code}${hasPushback ? ' with a pushback' : ''}.`,
     transientError: 'Each attempt got an error that the protocol calls transient.',
     cutShort: {
       'still-trying': 'The caller was still trying when the lab stopped.',
@@ -136,15 +169,18 @@ export const timeoutReport = {
     pauseRange: (leastMs: number, mostMs: number) => `${duration(leastMs)} to ${duration(mostMs)}`,
     retryAfter: (isLongEnough: boolean, ms: number) =>
       `${isLongEnough ? 'No' : 'A'} pause was shorter than the Retry-After of ${duration(ms)}.`,
+    pushback: (isLongEnough: boolean, ms: number) =>
+      `${isLongEnough ? 'No' : 'A'} pause was shorter than the pushback of ${duration(ms)}.`,
     total: (total: number, links: readonly string[]) => `${total} in all, with the retries on ${listed(links)}.`,
     mayActTwice: 'The write is repeated, and may act twice.',
+    opaqueRepeated: 'The protocol doesn’t say whether this call writes. If it does, it may act twice.',
     fallbacks: (calls: readonly string[]) => `Falls back to ${listed(calls)}.`,
     exited: (services: readonly string[]) => `${listed(services)} exited.`,
     breaker: 'Afterwards the call was skipped for a while, as by a circuit breaker.',
     userGets: (outcome: string) => `The user gets ${outcome}.`,
     goesOn: {
       after_user: ['After the user has left', 'The user closed the connection while the call was held.'],
-      after_caller: ['After an outer timeout', 'An outer caller gave up while the call was held.'],
+      after_caller: ['After its own caller has left', 'An outer caller gave up while the call was held.'],
       yes: 'keeps waiting',
       no: 'stops waiting',
     },

@@ -6,7 +6,7 @@ import { duration } from './numbers'
 const after: Record<FailureKind, string> = {
   reset: 'if the connection is reset',
   error: 'if it gets an error',
-  throttled: 'if it gets a 429',
+  throttled: 'if it is throttled',
   silence: 'if no answer comes',
 }
 
@@ -39,6 +39,7 @@ export const timeouts = {
       `calling again just before a server closes an idle connection, after ${duration(afterMs)}`,
     leaving: 'letting users leave while their calls wait',
     stalling: (longestMs: number) => `stalling answers and new connections, for up to ${duration(longestMs)}`,
+    refusing: (longestMs: number) => `refusing connections, for up to ${duration(longestMs)}`,
     proving: (names: readonly string[]) => `restarting with other values of ${listed(names)}`,
     restarting: (nodes: readonly string[]) => `restarting ${listed(nodes)}, which didn't recover from a fault`,
     broken: (request: string) =>
@@ -54,6 +55,10 @@ export const timeouts = {
       `${caller} was still waiting for ${call} after ${duration(watchedMs)}.`,
     repeatedWrite: (caller: string, call: string, attempts: number, kind: FailureKind) =>
       `${caller} sends ${call} ${attempts} times ${after[kind]}. If an attempt has arrived, the write may be applied twice.`,
+    noReconnect: (caller: string, service: string, watchedMs: number) =>
+      `After its connection to ${service} was reset, ${caller} didn't resume its work within ${duration(watchedMs)}. It did after a restart.`,
+    deadlineNotPassed: (caller: string, call: string, ms: number | null, outer: string, leftMs: number) =>
+      `${caller} sends ${call} ${ms === null ? 'without a deadline' : `with a deadline of ${duration(ms)}`}, although ${outer} will wait only ${duration(leftMs)} longer.`,
     innerTimeout: (caller: string, call: string, timeoutMs: number, outer: string, outerMs: number, goesOn: boolean) =>
       `${caller} waits ${duration(timeoutMs)} for ${call}, but ${outer} gives up after ${duration(outerMs)}.${goesOn ? ` ${caller} goes on waiting after that.` : ''}`,
     retryCannotFit: (caller: string, call: string, attempts: number, wholeMs: number, outer: string, outerMs: number) =>
@@ -76,6 +81,10 @@ export const timeouts = {
     'no-timeout': 'Set a timeout for this call. If it has a longer one, `--longest` lets the lab wait for it.',
     'repeated-write':
       'Send the same idempotency key with each attempt, or repeat only calls that are safe. `faultline calls system.yaml` shows whether that happens.',
+    'no-reconnect':
+      'When the connection closes, connect again, and open the channels and consumers anew. Or exit, so that the service is restarted.',
+    'deadline-not-passed':
+      'Give the inner call what is left of the outer deadline: the context of the incoming call in Go, `parent` in Node, `context.time_remaining()` in Python.',
     'inner-timeout':
       'Make the inner timeout shorter than the outer one, so that its caller can still handle the failure.',
     'retry-cannot-fit': 'Shorten the timeout or make fewer attempts, so that all of them fit into the outer wait.',

@@ -20,6 +20,7 @@ export const timeoutReport: typeof en.timeoutReport = {
 
   notMeasured: '未测量',
   noneWithin: (ms) => `${duration(ms)} 内未超时`,
+  noWait: { unconfirmed: '不等待响应', pushed: '只接收' },
   atLeast: (attempts) => `≥ ${attempts}`,
   times: (timeout, attempts) => `${timeout} × ${attempts}`,
   triesOnErrors: (timeout, attempts) => `${timeout}，出错时尝试 ${attempts} 次`,
@@ -40,6 +41,8 @@ export const timeoutReport: typeof en.timeoutReport = {
     kinds: {
       'no-timeout': '未见超时',
       'repeated-write': '重复写入',
+      'no-reconnect': '未见重连',
+      'deadline-not-passed': '截止时间未传递',
       'inner-timeout': '内层等待过长',
       'retry-cannot-fit': '来不及重试',
       'layered-retries': '多层重试',
@@ -64,6 +67,7 @@ export const timeoutReport: typeof en.timeoutReport = {
     uncounted: '尝试次数未统计',
     waitsForWork: '等待任务',
     canceled: '被外层取消',
+    inherited: '沿用外层截止时间',
     flags: (numbers) => `标记 ${numbers.join('、')}`,
     caption:
       '每一段是一次尝试，直到它超时；间隔是停顿。箭头表示等待尚未结束。外层调用方放弃之后的部分画成红色空心。每个请求有自己的刻度。',
@@ -79,8 +83,10 @@ export const timeoutReport: typeof en.timeoutReport = {
     attempts: '尝试次数',
     note: '短横线表示这个数值没有测量，或者该协议没有这种失败。',
   },
-  waits: { connect: '建立连接', answer: '等待响应', stall: '响应体停滞', trickle: '响应体缓慢到达' },
+  waits: { connect: '建立连接', answer: '等待响应', stall: '响应体停滞', trickle: '响应体缓慢到达', dead: '连接失效', refused: '服务不可用' },
   failures: { reset: '连接重置后', error: '收到错误后', throttled: '收到 429 后', silence: '无响应时' },
+  afterCode: (code) => `收到 ${code} 后`,
+  afterThrottling: '被限流后',
 
   link: {
     columns: { figure: '项目', value: '结果', seen: '观测方式' },
@@ -94,9 +100,13 @@ export const timeoutReport: typeof en.timeoutReport = {
       answer: '调用得不到响应。',
       stall: '响应在头部之后停止。',
       trickle: '响应逐字节到达。',
+      dead: '连接上不再有任何数据通过，包括 ping。',
+      refused: '服务拒绝连接。',
     },
     seen: {
       closed: '调用方关闭了连接。',
+      'ended-stream': '调用方取消了调用，或关闭了它的连接。',
+      answered: '调用方回答了自己的调用方。这个时间包含所有尝试。',
       'went-on': '调用方继续执行，但没有关闭连接。这个时间可能包含一次停顿。',
       'stopped-connecting': '调用方关闭了套接字。',
       exited: '调用方的进程退出了。',
@@ -109,6 +119,26 @@ export const timeoutReport: typeof en.timeoutReport = {
       throttled: '每次尝试都收到带 Retry-After 的 429。',
       silence: '每次尝试都得不到响应。',
     },
+    noWait: {
+      unconfirmed: '调用方不要求确认，所以不知道调用是否到达。',
+      pushed: '这个调用由消息代理发起，由消费者确认。',
+    },
+    deadline: {
+      name: '声明的截止时间',
+      none: '没有',
+      seen: '从调用本身读出。',
+      comparison: {
+        shorter: (link, leftMs) => `它短于 ${link} 上剩余的 ${duration(leftMs)}。`,
+        same: (link, leftMs) => `它等于 ${link} 上剩余的 ${duration(leftMs)}。`,
+        longer: (link, leftMs) => `${link} 上只剩 ${duration(leftMs)}。`,
+      },
+    },
+    reconnect: {
+      name: '连接重置后',
+      result: (isSeen, watchedMs) => (isSeen ? '调用方会重连' : `${duration(watchedMs)} 内没有重连`),
+      seen: '实验室重置连接，然后不断发送请求，直到这个调用再次出现。',
+    },
+    gotCode: (code, hasPushback) => `每次尝试都收到${hasPushback ? '带 pushback 的' : ''} ${code}。`,
     transientError: '每次尝试都收到该协议中的暂时性错误。',
     cutShort: {
       'still-trying': '实验室停止观察时，调用方仍在重试。',
@@ -121,15 +151,17 @@ export const timeoutReport: typeof en.timeoutReport = {
     pauseRange: (leastMs, mostMs) => `${duration(leastMs)} 至 ${duration(mostMs)}`,
     retryAfter: (isLongEnough, ms) =>
       `${isLongEnough ? '每次停顿都不' : '有的停顿'}短于 Retry-After 的 ${duration(ms)}。`,
+    pushback: (isLongEnough, ms) => `${isLongEnough ? '每次停顿都不' : '有的停顿'}短于 pushback 的 ${duration(ms)}。`,
     total: (total, links) => `加上 ${listed(links)} 上的重试，共 ${total} 次。`,
     mayActTwice: '写操作被重复发送，可能生效两次。',
+    opaqueRepeated: '协议没有说明这个调用是否写入。如果写入，它可能生效两次。',
     fallbacks: (calls) => `降级为 ${listed(calls)}。`,
     exited: (services) => `${listed(services)} 退出了。`,
     breaker: '此后一段时间内不再发出这个调用，像是熔断器打开了。',
     userGets: (outcome) => `用户在 ${outcome}。`,
     goesOn: {
       after_user: ['用户离开后', '调用被挂起期间，用户关闭了连接。'],
-      after_caller: ['外层超时后', '调用被挂起期间，外层调用方放弃了。'],
+      after_caller: ['外层调用方离开后', '调用被挂起期间，外层调用方放弃了。'],
       yes: '继续等待',
       no: '停止等待',
     },

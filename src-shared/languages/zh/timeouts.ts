@@ -7,7 +7,7 @@ import { duration } from './numbers'
 const after: Record<FailureKind, string> = {
   reset: '连接被重置时',
   error: '收到错误时',
-  throttled: '收到 429 时',
+  throttled: '被限流时',
   silence: '没有响应时',
 }
 
@@ -38,6 +38,7 @@ export const timeouts: typeof en.timeouts = {
     reusing: (afterMs) => `在服务端于 ${duration(afterMs)} 后关闭空闲连接之前再次调用`,
     leaving: '在调用等待期间让用户离开',
     stalling: (longestMs) => `让响应和新连接停滞，最长 ${duration(longestMs)}`,
+    refusing: (longestMs) => `拒绝连接，最长 ${duration(longestMs)}`,
     proving: (names) => `用 ${listed(names)} 的其他值重启`,
     restarting: (nodes) => `${listed(nodes)} 在故障后没有恢复，正在重启`,
     broken: (request) => `${request} 在故障之后一直失败，重启也没有用，所以没有再用它测量。`,
@@ -51,6 +52,10 @@ export const timeouts: typeof en.timeouts = {
     noTimeout: (caller, call, watchedMs) => `过了 ${duration(watchedMs)}，${caller} 仍在等待 ${call}。`,
     repeatedWrite: (caller, call, attempts, kind) =>
       `${after[kind]}，${caller} 会把 ${call} 发送 ${attempts} 次。如果某次尝试已经到达，这个写操作可能生效两次。`,
+    noReconnect: (caller, service, watchedMs) =>
+      `到 ${service} 的连接被重置后，${caller} 在 ${duration(watchedMs)} 内没有恢复工作，重启之后才恢复。`,
+    deadlineNotPassed: (caller, call, ms, outer, leftMs) =>
+      `${caller} 调用 ${call} 时${ms === null ? '没有带截止时间' : `带的截止时间是 ${duration(ms)}`}，而 ${outer} 只会再等 ${duration(leftMs)}。`,
     innerTimeout: (caller, call, timeoutMs, outer, outerMs, goesOn) =>
       `${caller} 等待 ${call} ${duration(timeoutMs)}，但 ${outer} 在 ${duration(outerMs)} 后就放弃了。${goesOn ? `此后 ${caller} 仍在继续等待。` : ''}`,
     retryCannotFit: (caller, call, attempts, wholeMs, outer, outerMs) =>
@@ -72,6 +77,9 @@ export const timeouts: typeof en.timeouts = {
     'no-timeout': '为这个调用设置超时。如果它有更长的超时，可以用 `--longest` 让实验室等得更久。',
     'repeated-write':
       '每次尝试都带上同一个幂等键，或只重试安全的调用。`faultline calls system.yaml` 能显示它是否真的生效两次。',
+    'no-reconnect': '连接关闭时重新连接，并重新打开通道和消费者；或者退出进程，让服务被重启。',
+    'deadline-not-passed':
+      '把外层截止时间的剩余部分传给内层调用：Go 用传入调用的 context，Node 用 `parent`，Python 用 `context.time_remaining()`。',
     'inner-timeout': '让内层超时短于外层超时，这样调用方还来得及处理失败。',
     'retry-cannot-fit': '缩短超时或减少尝试次数，让所有尝试都能在外层等待之内完成。',
     'layered-retries': '只在一层重试，通常是紧挨着失败调用的那一层。',

@@ -9,6 +9,7 @@ import {
   type CallOnLink,
   type CallTimeouts,
   figuresOf,
+  inheritsDeadline,
   type NestedCall,
   outerCalls,
   type RequestCalls,
@@ -140,19 +141,22 @@ function rowOf(
   outer: readonly Placed[],
   request: string,
 ): WaterfallRow {
-  const { waits: { answer } = {}, after: { silence } = {} } = figures ?? {}
+  const { waits: { answer } = {}, after: { silence } = {}, no_wait: noWait } = figures ?? {}
   const isCanceled = answer?.seen === 'canceled'
+  const isInherited = figures !== undefined && inheritsDeadline(figures)
+  const endsWithOuter = isCanceled || isInherited
   const wasStillTrying = silence?.cut_short !== undefined && silence.cut_short !== 'canceled'
   const seenUntilMs = answer?.ms === null ? bars[0]!.fromMs + answer.watched_ms : (bars.at(-1)?.toMs ?? 0)
   const [outlasted] = outer
     .filter(
-      (one) => typeof one.figures?.waits.answer?.ms === 'number' && one.bars[0]!.toMs < seenUntilMs && !isCanceled,
+      (one) => typeof one.figures?.waits.answer?.ms === 'number' && one.bars[0]!.toMs < seenUntilMs && !endsWithOuter,
     )
     .toSorted((a, b) => a.bars[0]!.toMs - b.bars[0]!.toMs)
   const remarks = [
     replaced && say[isOnlyAfterError ? 'fallbackOnError' : 'fallback'](calleeOf(replaced.call.link)),
     outlasted && say.outlasts(callerOf(outlasted.call.link)),
     isCanceled && say.canceled,
+    isInherited && say.inherited,
     typeof answer?.ms === 'number' && silence?.attempts === null && say.uncounted,
     figures?.kind === 'delivery' ? say.waitsForWork : !call.is_awaited && say.notAwaited,
   ].filter((remark) => typeof remark === 'string')
@@ -163,7 +167,7 @@ function rowOf(
     bars,
     isOpen: answer?.seen === 'still-waiting' || (bars.length > 0 && wasStillTrying),
     outlastsAtMs: outlasted?.bars[0]!.toMs ?? null,
-    timeout: answer ? translated(timesText(waitText(answer), silence)) : texts.timeoutReport.notMeasured,
+    timeout: answer ? translated(timesText(waitText(answer), silence)) : noWait ? texts.timeoutReport.noWait[noWait] : texts.timeoutReport.notMeasured,
     remarks,
     user: silence?.user && figures!.request === request && !call.is_fallback ? translated(userText(silence.user)) : '',
   }

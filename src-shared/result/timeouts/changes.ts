@@ -18,6 +18,8 @@ import {
   type FailureKind,
   TIMEOUT_FLAG_KINDS,
   type TimeoutFlagKind,
+  isLinkWait,
+  LINK_WAIT_KINDS,
   type WaitKind,
 } from '../../vocabulary/timeouts'
 import { attemptsText, idleText, isLowerBound, waitText } from './phrases'
@@ -85,7 +87,7 @@ function figureChanges(old: ComparableLink, now: LinkTimeouts, ...hasGaps: Pair<
     }
     return [
       ...(['answer', 'stall', 'trickle'] as const).flatMap(ofCalls),
-      ...ofLink('connect'),
+      ...LINK_WAIT_KINDS.flatMap(ofLink),
       ...pairs.flatMap((pair) => naming(pair[1].call, attemptChanges(pair))),
       ...lost.flatMap((call) => naming(call.call, attemptChanges([call, undefined]))),
       ...idleChange(old, now),
@@ -103,8 +105,8 @@ function figureChanges(old: ComparableLink, now: LinkTimeouts, ...hasGaps: Pair<
     const isOne = waits[0]?.of === 'answer' && pair.every((call) => limitsWholeCall(call!))
     return naming(route, [...(isOne ? waits.slice(0, 1) : waits), ...attemptChanges(pair)])
   })
-  const followsAnswer = withWait('connect').every((call) => call && endsWithAnswer('connect', call))
-  return [...ofRoutes, ...(followsAnswer ? [] : ofLink('connect')), ...idleChange(old, now)]
+  const isOwn = (kind: WaitKind): boolean => !withWait(kind).every((call) => call && endsWithAnswer(kind, call))
+  return [...ofRoutes, ...LINK_WAIT_KINDS.filter(isOwn).flatMap(ofLink), ...idleChange(old, now)]
 }
 
 /** Returns the same call in another measurement. Of a store, any statement of the same kind stands for it. */
@@ -203,10 +205,12 @@ const SHOWN_BY: Readonly<Record<string, TimeoutChange['kind']>> = {
 const RESTS_ON: Readonly<Record<TimeoutFlagKind, readonly (WaitKind | FailureKind)[]>> = {
   'no-timeout': ['answer'],
   'repeated-write': ['silence', 'reset'],
+  'no-reconnect': [],
+  'deadline-not-passed': ['answer'],
   'inner-timeout': ['answer'],
   'retry-cannot-fit': ['answer', 'silence'],
   'layered-retries': FAILURE_KINDS,
-  'partial-timeout': ['answer', 'stall', 'connect'],
+  'partial-timeout': ['answer', 'stall', 'connect', 'refused'],
   'no-cap': FAILURE_KINDS,
   'no-pause': ['error', 'reset', 'throttled'],
   'idle-race': [],
@@ -230,7 +234,7 @@ function lacksFigures(
       if (!same) return isUnmeasured(other, name)
       // The wait for a connection is measured with any one call of the link.
       return RESTS_ON[flag.kind as TimeoutFlagKind].some(
-        (figure) => has(call, figure) && !(figure === 'connect' ? link.calls : [same]).some((one) => has(one, figure)),
+        (figure) => has(call, figure) && !(isLinkWait(figure) ? link.calls : [same]).some((one) => has(one, figure)),
       )
     })
   }

@@ -14,6 +14,7 @@ export function waitText({ ms, watched_ms: watchedMs }: Pick<Wait, 'ms' | 'watch
 
 /** Returns the longest wait for an answer on a link. Of several without a timeout, it is the one watched least. */
 export function linkWaitText({ timeout_ms: ms, calls }: LinkTimeouts): Message {
+  if (ms === undefined) return say.noWait[calls[0]!.no_wait!]
   const watchedMs = calls.flatMap(({ waits: { answer } }) => (answer?.ms === null ? answer.watched_ms : []))
   return waitText({ ms, watched_ms: ms ?? Math.min(...watchedMs) })
 }

@@ -3,7 +3,7 @@
  * lasts until all are answered. Times are ms since the round began. No record has a value of a request or an answer.
  */
 import type { SlowAnswer } from '../../timeouts/slow-answers'
-import type { CallOnLink, TimeoutSetting } from '../../timeouts/timeouts'
+import type { CallOnLink, NoWait, TimeoutSetting } from '../../timeouts/timeouts'
 import type { QuestionKind } from '../../vocabulary/timeouts'
 import type { SeenAnswer } from './attempt'
 import type { IdleConnection, LinkCall } from './calls'
@@ -58,6 +58,8 @@ export interface Sending {
   blocksOthers?: true
   /** afterwards, the same request without a fault left its call out */
   opensBreaker?: true
+  /** whether its call came again without a restart, after the lab had reset the connection; absent = that wasn't watched */
+  reconnect?: { isSeen: boolean; watchedMs: number }
 }
 
 export interface Question {
@@ -92,6 +94,14 @@ export interface Target extends CallOnLink, Pick<LinkCall, 'protocol' | 'kind'> 
   nextMs: number
   /** the usual time of the call or request that causes it */
   outerMs: number
+  /** since the start of that call or request */
+  sinceOuterMs?: number
+  /** why its caller doesn't wait for an answer; absent = it does */
+  noWait?: NoWait
+  /** it has a stream of its own, on a connection that other calls may share */
+  hasStream?: true
+  /** it publishes or delivers a message, so its answer has no body */
+  isMessage?: true
   /** nobody waits for it, as for the work of a queue */
   isLate: boolean
   /** only the first request after a start makes it */
