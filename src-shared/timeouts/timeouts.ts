@@ -121,7 +121,8 @@ export interface Wait {
  * - `still-waiting`: it was still waiting when the lab stopped watching. `ms` is null.
  * - `canceled`: it stopped only because its own caller had left, so `ms` is null.
  */
-export type WaitEvidence = 'closed' | 'ended-stream' | 'answered' | 'went-on' | 'stopped-connecting' | 'exited' | 'still-waiting' | 'canceled'
+export type WaitEvidence =
+  'closed' | 'ended-stream' | 'answered' | 'went-on' | 'stopped-connecting' | 'exited' | 'still-waiting' | 'canceled'
 
 /** What a system does when each attempt of a call fails. */
 export interface Reaction {

@@ -1,7 +1,7 @@
 /**
  * Confirms the known answers in test/services/timeouts without the lab, on Linux:
  * `node test/bench/timeouts-control.mjs [SYSTEM…] [--longest 4] [--only silence,connect] [--wrong]`. `--longest` is in
- * seconds. It needs the set-up of the long suite, and `redis-server` and `postgres` in PATH.
+ * seconds. It needs the set-up of the long suite, and the servers of its systems in PATH.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { request as httpRequest } from 'node:http'
@@ -15,7 +15,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     longest: { type: 'string', default: '4' },
-    only: { type: 'string', default: 'reset,error,throttled,silence,stall,trickle,connect,idle' },
+    only: { type: 'string', default: 'reset,error,throttled,silence,stall,trickle,connect,idle,dead,refused' },
     wrong: { type: 'boolean' },
   },
 })
@@ -41,7 +41,8 @@ async function control(name, system) {
     results.push(result)
     return calls.flatMap((truth) => {
       const request = truth.request ?? link.split('->').findLast((service) => service in system.requests)
-      return truth.is_optional ? [] : { system, truth, result, request, link: system.links.get(link) }
+      if (request === undefined) return []
+      return truth.is_optional || truth.no_wait ? [] : { system, truth, result, request, link: system.links.get(link) }
     })
   })
   const groups = [...Map.groupBy(jobs, ({ request }) => request).values()]
@@ -60,14 +61,19 @@ async function tryCall(job) {
   const primary = system.links.get(truth.fallback_of)
   if (primary) primary.fault = { kind: 'error', marker, attempts: [] }
   const isFirst = result.calls.push(call) === 1
-  for (const kind of kinds.filter((kind) => link.fails(kind) && (isFirst || kind !== 'connect'))) {
+  // On a shared connection, the relay can hold a call only with all else. That shows a timeout, but a heartbeat too.
+  const isKnown = (kind) =>
+    ['dead', 'refused'].includes(kind) ? truth.waits[kind] : !(kind === 'silence' && truth.waits.dead)
+  for (const kind of kinds.filter((kind) => link.fails(kind) && isKnown(kind) && (isFirst || kind !== 'connect'))) {
     // A good answer would fill the cache.
     if (!truth.is_cached) await warmUp(job)
     if (kind === 'idle') result.idle ??= await watchIdle(link)
     else if (kind === 'connect') call.waits.connect = await link.whileDeaf(() => watchConnecting(job))
+    else if (kind === 'refused') call.waits.refused = await link.whileClosed(() => watchUser(job))
     else {
       const { wait, reaction } = await watchAttempts(job, { kind, marker, attempts: [] })
-      if (['silence', 'stall', 'trickle'].includes(kind)) call.waits[kind === 'silence' ? 'answer' : kind] = wait
+      if (['silence', 'stall', 'trickle', 'dead'].includes(kind))
+        call.waits[kind === 'silence' ? 'answer' : kind] = wait
       if (!truth.is_polled && !truth.total) call.after[kind] = reaction
       // Outer retries repeat the attempts, and only this link is watched.
       else if (truth.total) call.after[kind] = { total: reaction.attempts, attempts: null, pauses_ms: [] }
@@ -97,6 +103,14 @@ function send({ system, request }) {
   })
   user.leave = () => sent.destroy()
   return user
+}
+
+async function watchUser(job) {
+  const [sentAt, user] = [now(), send(job)]
+  await Promise.race([user.done, sleep(longestMs)])
+  const ms = user.answeredAt ? user.answeredAt - sentAt : null
+  user.leave()
+  return { ms, watched_ms: longestMs }
 }
 
 async function watchAttempts(job, fault) {
@@ -136,7 +150,8 @@ async function watchConnecting(job) {
     const { table, at } = sockets()
     const row = new RegExp(`\\S+ \\w*${remote}`).exec(table.split('\n').find((line) => line.includes(remote)))?.[0]
     if (row) first ??= { at, row }
-    const mayAnswer = user.isCaller(result.link) && link.protocol === 'http' && !truth.is_polled
+    const mayAnswer =
+      user.isCaller(result.link) && ['http', 'grpc', 'mongodb'].includes(link.protocol) && !truth.is_polled
     if (first && (!table.includes(first.row) || (mayAnswer && user.answeredAt))) wait.ms = at - first.at
   }
   user.leave()

@@ -58,7 +58,7 @@ async function measure(system) {
     ...process.env,
     FAULTLINE_DATA: join(dir, 'data'),
     XDG_RUNTIME_DIR: dir,
-    FAULTLINE_PORTS: portsOf(system),
+    FAULTLINE_PORTS: portsOf(system, systems),
   }
   // Flags make the command exit with 98, and the error has its output too.
   return promisify(execFile)(process.execPath, [inRoot('out', 'main', 'cli.js'), ...words], { env, maxBuffer: 2 ** 28 })

@@ -40,7 +40,8 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
   const usual = target.request === null ? undefined : survey.requests.get(target.request)
   const reactionTo = (kind: QuestionKind): Reaction | null => {
     const whole = answersTo(survey, target, kind).filter(isWhole)
-    const reactions = usual && !target.noWait ? whole.map((trace) => readReaction(trace, usual.answer, isCanceling)) : []
+    const reactions =
+      usual && !target.noWait ? whole.map((trace) => readReaction(trace, usual.answer, isCanceling)) : []
     // A breaker that remembers earlier faults can open before the last attempt.
     const [last, before] = reactions
     return before?.opens_breaker && before.attempts! > last!.attempts! ? before : (last ?? null)

@@ -104,7 +104,9 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
     if (isEndless(stall) && !call.is_late)
       return { sentence: say.noBodyTimeout(caller, name, timeoutMs, stall!.watched_ms) }
     const endless = [connect, refused].find(isEndless)
-    return endless ? { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, endless.watched_ms) } : null
+    return endless
+      ? { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, endless.watched_ms) }
+      : null
   },
 
   'no-cap'({ call, caller, sent }) {

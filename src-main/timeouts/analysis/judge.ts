@@ -61,7 +61,9 @@ function measureLink(link: string, survey: Survey, rounds: readonly Round[], lon
   return {
     link,
     protocol: targets[0]!.protocol ?? null,
-    ...(timeoutsMs.length > 0 && { timeout_ms: timeoutsMs.includes(null) ? null : Math.max(...(timeoutsMs as number[])) }),
+    ...(timeoutsMs.length > 0 && {
+      timeout_ms: timeoutsMs.includes(null) ? null : Math.max(...(timeoutsMs as number[])),
+    }),
     attempts: Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, mostAfter(kind)])) as LinkTimeouts['attempts'],
     ...(idle && { idle }),
     calls,
@@ -71,7 +73,8 @@ function measureLink(link: string, survey: Survey, rounds: readonly Round[], lon
 const showsOwnWait = ({ waits, no_wait }: CallTimeouts): boolean =>
   no_wait !== undefined || (waits.answer !== undefined && waits.answer.seen !== 'canceled')
 
-const hasFigures = ({ waits, after, no_wait }: CallTimeouts): boolean => no_wait !== undefined || Object.keys({ ...waits, ...after }).length > 0
+const hasFigures = ({ waits, after, no_wait }: CallTimeouts): boolean =>
+  no_wait !== undefined || Object.keys({ ...waits, ...after }).length > 0
 
 function failedRequests(names: readonly string[], { requests }: Survey): NotMeasured[] {
   return names.flatMap((name) => {

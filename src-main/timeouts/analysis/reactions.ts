@@ -122,7 +122,14 @@ function repeatedLinks(hits: readonly TracedCall[]): string[] {
 
 /** A statement in a transaction is undone with its connection. Other writes are safe by their kind, or by their key. An opaque call may be a read. */
 function mayActTwice([first, second]: readonly TracedCall[]): boolean {
-  if (!first?.isChanging || first.kind === 'opaque' || !second || first.call === null || first.transaction !== undefined) return false
+  if (
+    !first?.isChanging ||
+    first.kind === 'opaque' ||
+    !second ||
+    first.call === null ||
+    first.transaction !== undefined
+  )
+    return false
   const hasSameKey = first.keyHash !== undefined && first.keyHash === second.keyHash
   return !hasSameKey && !traitsOf(first.protocol).idempotent?.test(first.call)
 }

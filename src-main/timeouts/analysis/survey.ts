@@ -75,7 +75,8 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
     ...asked.flatMap(targetsBehind),
   ]
   const polls = backgroundTargets([...idle, ...slow])
-  const isRoute = ({ protocol, call, kind }: Target): boolean => traitsOf(protocol).callsApplication && kind !== 'housekeeping' && !isNamedAsCheck(call!)
+  const isRoute = ({ protocol, call, kind }: Target): boolean =>
+    traitsOf(protocol).callsApplication && kind !== 'housekeeping' && !isNamedAsCheck(call!)
   const chosen = chooseTargets(
     [...candidates, ...seen.filter((one) => isListed(one) && one.isCached), ...polls.filter(isRoute)],
     [...seen.filter((one) => !isListed(one)), ...polls],

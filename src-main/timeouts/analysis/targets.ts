@@ -117,8 +117,16 @@ export function chooseTargets(
     const routes = distinct.filter(({ kind }) => kind !== 'housekeeping')
     if (traitsOf(distinct[0]!.protocol).callsApplication) return routes.length > 0 ? routes : distinct.slice(0, 1)
     const usable = distinct.some(({ isCached }) => !isCached) ? distinct.filter(({ isCached }) => !isCached) : distinct
-    const firstOf = (wanted: Target['kind']): Target[] => usable.filter(({ kind }) => kind === wanted).toSorted((a, b) => Number(!!a.noWait) - Number(!!b.noWait)).slice(0, 1)
-    const work = [...firstOf('read'), ...firstOf('write'), ...usable.filter(({ noWait }) => noWait === 'pushed').slice(0, 1)]
+    const firstOf = (wanted: Target['kind']): Target[] =>
+      usable
+        .filter(({ kind }) => kind === wanted)
+        .toSorted((a, b) => Number(!!a.noWait) - Number(!!b.noWait))
+        .slice(0, 1)
+    const work = [
+      ...firstOf('read'),
+      ...firstOf('write'),
+      ...usable.filter(({ noWait }) => noWait === 'pushed').slice(0, 1),
+    ]
     return work.length > 0 ? work : [firstOf('delivery')[0] ?? usable[0]!]
   })
   return {

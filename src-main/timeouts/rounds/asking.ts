@@ -6,7 +6,15 @@ import type { HeldRequest } from '../../load/named/sender'
 import { isKeptBusy } from '../analysis/idle'
 import { isWhole, QUIET_MS } from '../analysis/reactions'
 import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, type Trace, type TracedCall } from '../analysis/traces'
-import { AT_ONCE_MS, hasReachedDeadline, isLonger, isSpoiled, readWait, TOLERANCE, wentOnAfterMs } from '../analysis/waits'
+import {
+  AT_ONCE_MS,
+  hasReachedDeadline,
+  isLonger,
+  isSpoiled,
+  readWait,
+  TOLERANCE,
+  wentOnAfterMs,
+} from '../analysis/waits'
 import type { Bench } from './bench'
 import { BLOCKED_AFTER_MS, type Launched, Launcher, needsControl, type Pending } from './launcher'
 import type { LiveRound } from './live-round'

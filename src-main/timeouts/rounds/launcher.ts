@@ -72,7 +72,8 @@ export class Launcher {
     const { target } = pending.question
     const isCutOff = [target.link, ...target.before].some((link) => round.isUnreachable(link))
     const isFull = this.blockedCount >= BLOCKED_MAX || round.exits.length > 0
-    if (isCutOff || isFull || this.needsBusyConnection(pending.question) || bench.halt.reason) return void this.deferred.push(pending)
+    if (isCutOff || isFull || this.needsBusyConnection(pending.question) || bench.halt.reason)
+      return void this.deferred.push(pending)
     const request = target.request === null ? null : this.take(target.request)
     if (request === undefined) return void this.missed.push(pending)
     const others = this.launched.flatMap(({ index }) =>
@@ -88,7 +89,8 @@ export class Launcher {
     }
     await this.withdraw(index)
     // A consumer that takes one message at a time is blocked although the user has had the answer.
-    const isBlocked = root?.ending === 'open' || others.some(({ link }) => target.isLate && callerOf(link) === callerOf(target.link))
+    const isBlocked =
+      root?.ending === 'open' || others.some(({ link }) => target.isLate && callerOf(link) === callerOf(target.link))
     if (!isInTheWay && (others.length === 0 || !isBlocked)) return void this.missed.push(pending)
     const isAlone = others.length === 0 || round.sendings[index]!.blocksOthers === true
     if (!isAlone) this.blockedCount++

@@ -289,7 +289,10 @@ export class Measurement {
     const nameOf = ({ service, kind, name }: TimeoutSetting): string => `${service} ${kind} ${name}`
     const matched = this.timed().flatMap((one) => {
       const timeoutMs = one.call.waits.answer!.ms
-      const settings = timeoutMs === null || inheritsDeadline(one.call) ? [] : environment.settingsMatching(callerOf(one.target.link), timeoutMs)
+      const settings =
+        timeoutMs === null || inheritsDeadline(one.call)
+          ? []
+          : environment.settingsMatching(callerOf(one.target.link), timeoutMs)
       return settings.length > 0 ? { ...one, settings } : []
     })
     const distinct = new Map(matched.flatMap(({ settings }) => settings.map((one) => [nameOf(one), one] as const)))
@@ -374,7 +377,8 @@ const isByRoute = ({ protocol }: Target): boolean => traitsOf(protocol).callsApp
 const firstOfEachLink = (calls: readonly Measured[]): Measured[] =>
   Array.from(
     Map.groupBy(calls, ({ target }) => target.link).values(),
-    (own) => own.toSorted((a, b) => a.target.before.length - b.target.before.length || a.target.atMs - b.target.atMs)[0]!,
+    (own) =>
+      own.toSorted((a, b) => a.target.before.length - b.target.before.length || a.target.atMs - b.target.atMs)[0]!,
   )
 
 /** Later calls come first, so that no request has to pass a held one. Cached calls precede all, before a request fills the cache. */

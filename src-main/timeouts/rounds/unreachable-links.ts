@@ -101,12 +101,15 @@ export class UnreachableLinks {
 
   private async set(link: string, effects: Partial<RouteEffects>): Promise<void> {
     const { relay, links } = this.cluster
-    for (const proxy of this.proxiesOf(link)) await relay.setEffects(proxy, { ...links.toxics.effectsOf(proxy), ...effects })
+    for (const proxy of this.proxiesOf(link))
+      await relay.setEffects(proxy, { ...links.toxics.effectsOf(proxy), ...effects })
   }
 
   private proxiesOf(link: string): string[] {
     const { settings } = this.cluster
     const nameOf = (node: string): string => serviceOf(settings, node)!.name
-    return callLinks(settings).flatMap(({ from, to }) => (`${nameOf(from)}->${nameOf(to)}` === link ? proxyName(from, to) : []))
+    return callLinks(settings).flatMap(({ from, to }) =>
+      `${nameOf(from)}->${nameOf(to)}` === link ? proxyName(from, to) : [],
+    )
   }
 }

@@ -145,7 +145,8 @@ export const timeoutReport = {
       none: 'none',
       seen: 'It is read from the call itself.',
       comparison: {
-        shorter: (link: string, leftMs: number) => `It is shorter than the ${duration(leftMs)} that were left on ${link}.`,
+        shorter: (link: string, leftMs: number) =>
+          `It is shorter than the ${duration(leftMs)} that were left on ${link}.`,
         same: (link: string, leftMs: number) => `It equals the ${duration(leftMs)} that were left on ${link}.`,
         longer: (link: string, leftMs: number) => `Only ${duration(leftMs)} were left on ${link}.`,
       },
@@ -156,7 +157,8 @@ export const timeoutReport = {
         isSeen ? 'the caller reconnects' : `no reconnect within ${duration(watchedMs)}`,
       seen: 'The lab reset the connection, and sent requests until the call came again.',
     },
-    gotCode: (code: string, hasPushback: boolean) => `Each attempt got ${code}${hasPushback ? ' with a pushback' : ''}.`,
+    gotCode: (code: string, hasPushback: boolean) =>
+      `Each attempt got ${code}${hasPushback ? ' with a pushback' : ''}.`,
     transientError: 'Each attempt got an error that the protocol calls transient.',
     cutShort: {
       'still-trying': 'The caller was still trying when the lab stopped.',

@@ -167,7 +167,11 @@ function rowOf(
     bars,
     isOpen: answer?.seen === 'still-waiting' || (bars.length > 0 && wasStillTrying),
     outlastsAtMs: outlasted?.bars[0]!.toMs ?? null,
-    timeout: answer ? translated(timesText(waitText(answer), silence)) : noWait ? texts.timeoutReport.noWait[noWait] : texts.timeoutReport.notMeasured,
+    timeout: answer
+      ? translated(timesText(waitText(answer), silence))
+      : noWait
+        ? texts.timeoutReport.noWait[noWait]
+        : texts.timeoutReport.notMeasured,
     remarks,
     user: silence?.user && figures!.request === request && !call.is_fallback ? translated(userText(silence.user)) : '',
   }

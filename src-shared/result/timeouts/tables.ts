@@ -4,7 +4,15 @@ import { translated } from '../../languages/translated'
 import { traitsOf } from '../../protocols/protocols'
 import type { ReportModel } from '../../run/report'
 import { RETRY_AFTER_MS } from '../../timeouts/settings'
-import type { CallOnLink, CallTimeouts, Deadline, LinkTimeouts, Reaction, Timeouts, Wait } from '../../timeouts/timeouts'
+import type {
+  CallOnLink,
+  CallTimeouts,
+  Deadline,
+  LinkTimeouts,
+  Reaction,
+  Timeouts,
+  Wait,
+} from '../../timeouts/timeouts'
 import { FAILURE_KINDS, type FailureKind, LINK_WAIT_KINDS, WAIT_KINDS, type WaitKind } from '../../vocabulary/timeouts'
 import { type Cell, type Column, note, present, type Section, section, table } from '../document'
 import { duration } from '../words/numbers'
@@ -36,7 +44,10 @@ export function allCalls({ report: { timeouts } }: ReportModel): Section | null 
     ),
     tableOf(
       'attempts',
-      FAILURE_KINDS.map((kind) => ({ name: kind === 'throttled' && hasCodes ? say.afterThrottling : say.failures[kind], quantity: 'count' })),
+      FAILURE_KINDS.map((kind) => ({
+        name: kind === 'throttled' && hasCodes ? say.afterThrottling : say.failures[kind],
+        quantity: 'count',
+      })),
       ({ after }) => FAILURE_KINDS.map((kind) => attemptsCell(after[kind])),
     ),
     note(say.all.note),
@@ -69,7 +80,9 @@ function linkSection(link: LinkTimeouts, timeouts: Timeouts): Section {
   const reconnect = link.calls.find((call) => call.reconnect)?.reconnect
   const connections = [
     ...kinds.map((kind) => waitRow(kind, link.calls.find(({ waits }) => waits[kind])?.waits[kind], link)),
-    ...(reconnect ? [[words.reconnect.name, words.reconnect.result(reconnect.is_seen, reconnect.watched_ms), words.reconnect.seen]] : []),
+    ...(reconnect
+      ? [[words.reconnect.name, words.reconnect.result(reconnect.is_seen, reconnect.watched_ms), words.reconnect.seen]]
+      : []),
     link.idle ? [words.idle.name, translated(idleText(link.idle)), words.idle.seen] : missingRow(words.idle.name),
   ]
   const flags = flagNumbers(timeouts, link.link)
@@ -147,7 +160,9 @@ function reactionRow(kind: FailureKind, call: CallTimeouts, { protocol }: LinkTi
   const isLongEnough = pausesMs.every((ms) => ms >= 0.95 * RETRY_AFTER_MS)
   const sentences = [
     attempts === null ? words.uncounted : words.attempts(attempts, isLowerBound(reaction), pausesText(pausesMs)),
-    kind === 'throttled' && pausesMs.length > 0 && words[error ? 'pushback' : 'retryAfter'](isLongEnough, RETRY_AFTER_MS),
+    kind === 'throttled' &&
+      pausesMs.length > 0 &&
+      words[error ? 'pushback' : 'retryAfter'](isLongEnough, RETRY_AFTER_MS),
     total !== null && repeated_on.length > 0 && words.total(total, repeated_on),
     reaction.may_act_twice && words.mayActTwice,
     call.kind === 'opaque' && (kind === 'reset' || kind === 'silence') && attempts! > 1 && words.opaqueRepeated,

@@ -18,8 +18,11 @@ const ANSWERS = {
   },
   postgresql: { error: 'E\0\0\0\x1DSERROR\0C40P01\0Mdeadlock\0\0Z\0\0\0\x05I', head: 'D\0\x01\0\0' },
   redis: { error: '-LOADING Redis is loading the dataset in memory\r\n', head: '$100000\r\n' },
+  mongodb: { head: '\0\0\x01\0' },
   tcp: { head: '~' },
 }
+/** Their calls share a connection, and this relay reads no frames. So it can only reset or silence the whole connection. */
+const MULTIPLEXED = ['grpc', 'amqp']
 
 /** Listens, and accepts nothing. Once its backlog is full, the kernel drops each SYN. */
 const DEAF = `require('node:net').createServer().listen({ port: process.argv[1], host: '127.0.0.1', backlog: 1 }, () => {
@@ -43,11 +46,24 @@ export class Link {
   }
 
   fails(kind) {
+    if (MULTIPLEXED.includes(this.protocol)) return ['reset', 'silence', 'dead', 'refused', 'connect'].includes(kind)
     return kind in ANSWERS[this.protocol] || !['error', 'throttled'].includes(kind)
   }
 
   reset() {
     for (const socket of this.#sockets) socket.resetAndDestroy()
+  }
+
+  /** Ends all connections, and refuses new ones during `watch`. */
+  async whileClosed(watch) {
+    this.#server.close()
+    this.reset()
+    await sleep(100)
+    try {
+      return await watch()
+    } finally {
+      await this.listen()
+    }
   }
 
   /** Ends all connections, and leaves new ones unanswered during `watch`. */
@@ -73,6 +89,7 @@ export class Link {
   #relay(caller) {
     const server = connect(this.target, '127.0.0.1')
     const life = {}
+    let isDead = false
     this.#sockets.add(caller)
     const ends = (side, other) => () => {
       life.closedBy ??= side
@@ -84,13 +101,17 @@ export class Link {
     // The server doesn't know of a failed attempt, and may close its connection as idle.
     server.on('error', () => {}).on('close', () => this.fault || ends('server', caller)())
     const pass = (data, to) => {
+      if (isDead) return
       if (!data.equals(GOODBYE)) this.latest = Object.assign(life, { dataAt: performance.now() })
       to.write(data)
     }
     server.on('data', (data) => pass(data, caller))
     let failedAt = -Infinity
     caller.on('data', (data) => {
-      if (this.fault && data.includes(this.fault.marker)) failedAt = this.#fail(caller)
+      if (this.fault && data.includes(this.fault.marker)) {
+        failedAt = this.#fail(caller)
+        isDead = MULTIPLEXED.includes(this.protocol)
+      }
       // The body of a call may follow its head.
       else if (performance.now() - failedAt > 20 || this.protocol !== 'http') pass(data, server)
     })
@@ -103,7 +124,8 @@ export class Link {
     if (['reset', 'error', 'throttled'].includes(kind)) attempt.endedAt = attempt.at
     else caller.on('close', () => (attempt.endedAt = performance.now()))
     if (kind === 'reset') caller.resetAndDestroy()
-    else if (kind !== 'silence') caller.write(ANSWERS[this.protocol][kind] ?? ANSWERS[this.protocol].head, 'latin1')
+    else if (kind !== 'silence' && kind !== 'dead')
+      caller.write(ANSWERS[this.protocol][kind] ?? ANSWERS[this.protocol].head, 'latin1')
     if (kind === 'trickle') {
       const timer = setInterval(() => caller.write('0'), TRICKLE_MS)
       caller.on('close', () => clearInterval(timer))

@@ -22,11 +22,14 @@ const NEEDS: Record<string, boolean[]> = {
   'go-java': [isInstalled('go'), hasLibraries('java'), isInstalled('postgres')],
   nginx: [isInstalled('nginx')],
   traps: [hasLibraries('node'), hasRedis],
+  deadlines: [hasLibraries('node')],
 }
 
 /** Most of the time they wait, so four run side by side. */
 const SLOW = ['node', 'traps', 'mistakes', 'lookalikes']
-const GROUPS = { slow: SLOW, quick: SYSTEMS.filter((system) => !SLOW.includes(system)) }
+/** These take minutes, so only the bench runs them. unit/judge/recorded-timeouts.test.ts judges records of them. */
+const BENCH_ONLY = ['grpc', 'deadlines-go-python', 'amqp', 'mongodb']
+const GROUPS = { slow: SLOW, quick: SYSTEMS.filter((system) => ![...SLOW, ...BENCH_ONLY].includes(system)) }
 
 describe.each(Object.entries(GROUPS))('the %s systems', (_group, systems) => {
   it.concurrent.for(systems)('measures the known timeouts of %s', { timeout: 300_000 }, measure)
@@ -55,7 +58,14 @@ async function measure(system: string, context: TestContext): Promise<void> {
   context.onTestFinished(() => sandbox.close())
 
   const words = ['timeouts', descriptionOf(system), '--longest', '4s', '--trust', '--json', '--verbose']
-  const { code, stdout, stderr } = await (await startInTurn(sandbox, words, { FAULTLINE_PORTS: portsOf(system) })).ended
+  const { code, stdout, stderr } = await (
+    await startInTurn(sandbox, words, {
+      FAULTLINE_PORTS: portsOf(
+        system,
+        Object.values(GROUPS).find((group) => group.includes(system))!,
+      ),
+    })
+  ).ended
 
   context.expect(code, stderr).toBe(0)
   const result = JSON.parse(stdout) as Timeouts

@@ -1,7 +1,7 @@
 """Python's clients. `GET /NAME` makes one call with the client NAME, to the URL in the variable of that name."""
-import os
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import urlparse
+
+from serve import serve_clients
 
 
 def requests_default(url):
@@ -77,25 +77,4 @@ CLIENTS = {
     "redis_default": redis_with,
     "redis_set": redis_set,
 }
-ROUTES = {f"/{name}": create(os.environ[name]) for name, create in CLIENTS.items() if name in os.environ}
-
-
-class Handler(BaseHTTPRequestHandler):
-    protocol_version = "HTTP/1.1"
-
-    def do_GET(self):
-        status = 200
-        try:
-            ROUTES.get(self.path, lambda: None)()
-        except Exception:
-            status = 502
-        self.send_response(status)
-        self.send_header("Content-Length", "0")
-        self.end_headers()
-
-    def log_message(self, *_):
-        pass
-
-
-ThreadingHTTPServer.request_queue_size = 128
-ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
+serve_clients(CLIENTS)

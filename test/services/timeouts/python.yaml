@@ -2,7 +2,7 @@
 system: 1
 name: Clients of Python
 x-callee: &callee { run: node callee.mjs, speaks: http }
-x-python: &python sh -c 'PYTHONPATH=$(node libraries.mjs python) exec python3 clients.py'
+x-python: &python sh -c 'PYTHONPATH=$(node libraries.mjs python) exec python3 -B clients.py'
 services:
   python:
     run: *python

@@ -3,7 +3,8 @@ import { createServer } from 'node:http'
 
 /**
  * Serves `/NAME` with `routes[NAME]`: 200 if that resolves, and 502 if it rejects. Any other path gets a 200.
- * A route gets a signal that aborts when its caller leaves. The server never closes an idle connection.
+ * A route gets a signal that aborts when its caller leaves, and the next segment of the path.
+ * The server never closes an idle connection.
  */
 export function serve(routes) {
   const server = createServer(async (request, response) => {
@@ -11,7 +12,8 @@ export function serve(routes) {
     response.on('close', () => left.abort())
     request.resume()
     try {
-      await routes[request.url.split('/')[1]]?.(left.signal)
+      const [, name, rest] = request.url.split('/')
+      await routes[name]?.(left.signal, rest)
     } catch {
       response.statusCode = 502
     }

@@ -2,7 +2,15 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parse } from 'yaml'
-import type { CallTimeouts, LinkTimeouts, Reaction, Timeouts, Wait } from '../../../src-shared/timeouts/timeouts.ts'
+import type {
+  CallTimeouts,
+  LinkTimeouts,
+  OuterDeadline,
+  Reaction,
+  Timeouts,
+  Wait,
+} from '../../../src-shared/timeouts/timeouts.ts'
+import { traitsOf } from '../../../src-shared/protocols/protocols.ts'
 import {
   FAILURE_KINDS,
   type FailureKind,
@@ -13,7 +21,7 @@ import {
 
 /** A time, or the range of one that is random. */
 type Ms = number | [least: number, most: number]
-type TrueWait = Ms | 'none'
+type TrueWait = Ms | 'none' | 'canceled'
 /** The pause before each retry, or before every retry of a loop without an end. */
 type Retries = Ms[] | { endless: Ms }
 
@@ -22,7 +30,7 @@ export interface TrueCall {
   call?: string
   /** the request that causes it; absent = the one that is named like the caller or the callee */
   request?: string
-  /** a single value stands for all kinds */
+  /** a single value stands for all kinds but `dead` and `refused` */
   waits?: number | 'none' | Partial<Record<WaitKind, TrueWait>>
   /** a kind that is absent has one attempt */
   retries?: Partial<Record<FailureKind, Retries>>
@@ -38,6 +46,12 @@ export interface TrueCall {
   is_polled?: true
   /** the result need not have this link */
   is_optional?: true
+  /** the deadline that it states, and how that compares with the rest of the outer one */
+  deadline?: number | 'none'
+  outer_deadline?: OuterDeadline['inner']
+  no_wait?: CallTimeouts['no_wait']
+  reconnects?: boolean
+  is_late?: true
   fallback_of?: string
   setting?: string
   goes_on?: CallTimeouts['goes_on']
@@ -70,6 +84,7 @@ type Verdict = Omit<Figure, 'of' | 'name'>
 
 const TRUTH: Record<string, Record<string, TrueCall | TrueCall[]>> = parse(
   readFileSync(join(import.meta.dirname, 'truth.yaml'), 'utf8'),
+  { merge: true, maxAliasCount: -1 },
 )
 const SHARE = 0.05
 /** Timers and clocks round, so a short time may seem this much too early. */
@@ -81,11 +96,11 @@ export const descriptionOf = (system: string): string => join(import.meta.dirnam
 export const trueLinks = (system: string): [string, TrueCall[]][] =>
   Object.entries(TRUTH[system]!).map(([link, calls]) => [link, [calls].flat()])
 
-/** Returns the part of `FAULTLINE_PORTS` that a system has to itself when all run side by side. */
-export function portsOf(system: string): string {
+/** Returns the part of `FAULTLINE_PORTS` that a system has to itself when these run side by side. */
+export function portsOf(system: string, systems: readonly string[]): string {
   const [first, last] = (process.env['FAULTLINE_PORTS'] ?? '25000-29999').split('-').map(Number) as [number, number]
-  const count = Math.floor((last - first + 1) / SYSTEMS.length)
-  const start = first + SYSTEMS.indexOf(system) * count
+  const count = Math.floor((last - first + 1) / systems.length)
+  const start = first + systems.indexOf(system) * count
   return `${start}-${start + count - 1}`
 }
 
@@ -95,7 +110,11 @@ export function compareFigures(system: string, links: LinkTimeouts[], tolerance:
     const link = links.find((measured) => measured.link === name)
     const ofCalls = calls.flatMap((truth, index) => {
       const call = link?.calls.find((measured) => !truth.call || measured.call?.startsWith(truth.call))
-      const verdicts = { ...compareWaits(truth, call, tolerance), ...compareReactions(truth, call, link, tolerance) }
+      const verdicts = {
+        ...compareWaits(truth, call, tolerance),
+        ...compareDeadline(truth, call, tolerance),
+        ...(!truth.no_wait && compareReactions(truth, call, link, tolerance)),
+      }
       // Only one call of a link has the wait for a connection.
       if (calls.length > 1 && !call?.waits.connect && (index > 0 || link?.calls.some(({ waits }) => waits.connect)))
         delete verdicts['connect']
@@ -155,9 +174,21 @@ function compareWait(truth: TrueWait, wait: Wait | undefined, tolerance: Toleran
   if (!wait) return missing(show(truth))
   if (wait.ms !== null && typeof truth !== 'string') return compareTime(truth, wait.ms, tolerance, earlyMs)
   if (wait.ms !== null) return { truth, measured: show(wait.ms), isRight: false } as Verdict
-  if (wait.seen === 'canceled') return same(show(truth), 'canceled')
+  if (wait.seen === 'canceled' || truth === 'canceled') return same(show(truth), wait.seen)
   const measured = `none within ${show(wait.watched_ms)}`
   return { truth: show(truth), measured, isRight: outlasts(truth, tolerance.longestMs) }
+}
+
+/** A call states what is left of its deadline when it is sent, so a busy computer makes that shorter. */
+function compareDeadline(
+  { deadline }: TrueCall,
+  call: CallTimeouts | undefined,
+  tolerance: Tolerance,
+): Record<string, Verdict> {
+  if (deadline === undefined) return {}
+  const ms = call?.deadline?.ms
+  if (typeof deadline === 'number' && typeof ms === 'number') return { deadline: compareTime(deadline, ms, tolerance) }
+  return { deadline: same(String(deadline), ms === undefined ? MISSING : String(ms ?? 'none')) }
 }
 
 function compareReactions(
@@ -167,7 +198,8 @@ function compareReactions(
   tolerance: Tolerance,
 ): Record<string, Verdict> {
   const verdicts: Record<string, Verdict> = {}
-  const absent = !link || link.protocol === 'http' ? [] : link.protocol ? ['throttled'] : ['throttled', 'error']
+  const absent =
+    !link || traitsOf(link.protocol).hasStatuses ? [] : link.protocol ? ['throttled'] : ['throttled', 'error']
   for (const kind of FAILURE_KINDS.filter((kind) => !absent.includes(kind))) {
     const [retries, reaction] = [truth.retries?.[kind] ?? [], call?.after[kind]]
     if (truth.is_polled && (reaction?.attempts ?? null) === null) continue
@@ -223,6 +255,10 @@ function compareFacts(truth: TrueCall, call: CallTimeouts | undefined): Record<s
     ['total, error', truth.total, call?.after.error?.total],
     ['goes on after the user', truth.goes_on?.after_user, call?.goes_on.after_user],
     ['goes on after the caller', truth.goes_on?.after_caller, call?.goes_on.after_caller],
+    ['outer deadline', truth.outer_deadline, call?.deadline?.outer?.inner],
+    ['no wait', truth.no_wait, call?.no_wait, true],
+    ['reconnects', truth.reconnects, call?.reconnect?.is_seen, true],
+    ['is late', truth.is_late, call?.is_late],
     ['blocks others', truth.blocks_others, call?.blocks_others],
     // The origin behind a cache in Redis can also be reached as the fallback of that cache.
     ['is cached', truth.is_cached, call?.is_cached ?? (call?.fallback_of && truth.is_cached), true],
@@ -245,10 +281,11 @@ function compareTime(truth: Ms, ms: number, { lateMs }: Tolerance, earlyMs = 0):
   return { truth: show(truth), measured: show(ms), ...(nearest > 0 && { error: ms / nearest - 1 }), isRight }
 }
 
-const waitOf = ({ waits }: TrueCall, kind: WaitKind) => (typeof waits === 'object' ? waits[kind] : waits)
+const waitOf = ({ waits }: TrueCall, kind: WaitKind) =>
+  typeof waits === 'object' ? waits[kind] : kind === 'dead' || kind === 'refused' ? undefined : waits
 const mostOf = (wait: TrueWait): number => (typeof wait === 'string' ? Infinity : Math.max(...[wait].flat()))
 const outlasts = (wait: TrueWait | undefined, longestMs: number): boolean =>
-  wait !== undefined && mostOf(wait) >= longestMs
+  wait !== undefined && wait !== 'canceled' && mostOf(wait) >= longestMs
 const show = (wait: TrueWait): string => (typeof wait === 'string' ? wait : [wait].flat().map(Math.round).join(' to '))
 const same = (truth: string, measured: string): Verdict => ({ truth, measured, isRight: truth === measured })
 const missing = (truth: string): Verdict => same(truth, MISSING)

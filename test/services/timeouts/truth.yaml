@@ -190,3 +190,127 @@ lookalikes:
   web->replicated: { waits: 500, idle: { server: 2500 }, flags: [idle-race] }
   fragile->middle: { request: fragile, waits: 600, idle: unknown }
   middle->store: { request: fragile, waits: 1500, idle: unknown, flags: [inner-timeout] }
+
+grpc:
+  # No client has a deadline or a keepalive by default. Go and the C core give up a connection after 20 s
+  # (doc/connection-backoff.md of gRPC), and grpc-js never does. A call fails at once while the service is down.
+  node->plain:
+    request: node_plain
+    waits: { connect: none, answer: none, dead: none, refused: &at-once [0, 100] }
+    deadline: none
+  python->plain: &plain
+    request: python_plain
+    waits: { connect: 20000, answer: none, dead: none, refused: *at-once }
+    deadline: none
+  go->plain: { <<: *plain, request: go_plain }
+  # Proposal A6: each pause is the backoff ± 20 %, or the pushback (retrying-call.ts of grpc-js, stream.go of grpc-go).
+  # The deadline covers all attempts, so a silence is not retried.
+  python->retrying: &retrying
+    request: python_retrying
+    waits: { connect: 2500, answer: 2500, stall: 2500, refused: [240, 400] }
+    retries: { reset: &backoff [[80, 120], [160, 240]], error: *backoff, throttled: [1000, 1000] }
+    deadline: 2500
+  node->retrying: { <<: *retrying, request: node_retrying, setting: DEADLINE_MS }
+  go->retrying: { <<: *retrying, request: go_retrying }
+  python->waiting: &waiting
+    request: python_waiting
+    waits: { connect: 1200, answer: 1200, stall: 1200, refused: 1200 }
+    deadline: 1200
+  node->waiting: { <<: *waiting, request: node_waiting }
+  go->waiting: { <<: *waiting, request: go_waiting }
+  # A ping is due within 1 s, and may take 500 ms. Go pings 10 s after its last read at the earliest (KeepaliveMinPingTime).
+  node->pinging: { request: node_pinging, waits: { answer: none, dead: [500, 1500] } }
+  python->pinging: { request: python_pinging, waits: { answer: none, dead: [500, 1500] } }
+  go->pinging: { request: go_pinging, waits: { answer: none, dead: [10000, 11000] } }
+
+deadlines:
+  web->passing:
+    - &pass { call: GRPC /shop.Items/Pass, waits: &outer { answer: 1200, stall: 1200 }, deadline: 1200 }
+    - { call: GRPC /shop.Items/Shorten, waits: *outer, deadline: 1200 }
+  # resolving-call.ts: `parent` passes on the deadline and the cancel.
+  passing->store:
+    - &passed
+      call: GRPC /shop.Items/Pass
+      waits: { answer: [1150, 1200] }
+      outer_deadline: same
+      goes_on: { after_caller: false }
+    - { call: GRPC /shop.Items/Shorten, waits: { answer: 500 }, deadline: 500, outer_deadline: shorter }
+  web->dropping:
+    - &drop { call: GRPC /shop.Items/Drop, waits: *outer, deadline: 1200 }
+    - { call: GRPC /shop.Items/Extend, waits: *outer }
+    - { call: GRPC /shop.Items/Cancel, waits: *outer }
+  dropping->store:
+    - &dropped
+      call: GRPC /shop.Items/Drop
+      waits: { answer: none }
+      deadline: none
+      outer_deadline: longer
+      goes_on: { after_caller: true }
+      flags: [deadline-not-passed]
+    - call: GRPC /shop.Items/Extend
+      waits: { answer: 2000 }
+      deadline: 2000
+      outer_deadline: longer
+      goes_on: { after_caller: true }
+    - call: GRPC /shop.Items/Cancel
+      waits: { answer: canceled }
+      deadline: none
+      outer_deadline: longer
+      goes_on: { after_caller: false }
+
+deadlines-go-python:
+  web->go_middle: [*pass, *drop]
+  go_middle->store: [*dropped, *passed]
+  web->python_middle: [*pass, *drop]
+  # `time_remaining()` passes on the deadline, but no cancel.
+  python_middle->store: [*dropped, { <<: *passed, goes_on: { after_caller: true } }]
+
+amqp:
+  # Neither amqplib nor amqp091-go connects again unless it is told to.
+  node_plain->broker: &unconfirmed { no_wait: unconfirmed, reconnects: false, flags: [no-reconnect] }
+  go_plain->broker: *unconfirmed
+  # amqplib, lib/heartbeat.js: it looks each second, and gives up after two looks without data. The broker sends twice a second.
+  node_confirming->broker: { waits: { connect: none, answer: none, dead: [1500, 3000] }, reconnects: true }
+  node_limited->broker:
+    waits: { connect: 1100, answer: 700 }
+    retries: { error: [200] }
+    reconnects: true
+    setting: CONFIRM_TIMEOUT_MS
+  python_plain->broker: { no_wait: unconfirmed, reconnects: true, idle: not-kept }
+  # pika takes the broker's heartbeat of 60 s, and looks every 65 s (heartbeat.py).
+  python_confirming->broker:
+    waits: { connect: 1100, answer: none, dead: [65000, 130000] }
+    reconnects: true
+    idle: not-kept
+  go_limited->broker: { waits: { connect: 1200, answer: 800 }, reconnects: true }
+  worker->broker: { no_wait: pushed, reconnects: true }
+  deaf->broker: { no_wait: pushed, reconnects: false, flags: [no-reconnect] }
+  worker->store:
+    - { call: GET /item, waits: 600, retries: *twice, is_late: true }
+    - { call: POST /mails, waits: 900, is_late: true }
+
+mongodb:
+  # The specifications of retryable reads and writes: one retry after a network error, also after a timeout of the socket.
+  # It waits for the monitor, which looks at most every 500 ms. A write keeps its transaction number, so it is safe.
+  # Server selection takes 30 s. A connection may take 30 s in Node, 20 s in Python and 10 s in Java.
+  node_default->db:
+    - call: find
+      waits: { connect: 30000, answer: none, refused: 30000 }
+      retries: &once { reset: [&monitor [0, 600]] }
+    - &insert { call: insert, waits: { answer: none }, retries: *once }
+  python_default->db:
+    - { call: find, waits: { connect: 20000, answer: none, refused: 30000 }, retries: *once }
+    - *insert
+  java_default->db:
+    - { call: find, waits: { connect: 10000, answer: none, refused: 30000 }, retries: *once }
+    - *insert
+  node_set->db: &separate
+    - call: find
+      waits: { connect: 1100, answer: 700, stall: 700, refused: 1800 }
+      retries: { reset: [*monitor], silence: [*monitor] }
+    - { call: insert, waits: { answer: 700 } }
+  python_set->db: *separate
+  java_set->db: *separate
+  # timeoutMS limits the whole operation, with server selection and connecting.
+  python_whole->db: &whole { waits: { connect: 900, answer: 900, stall: 900, refused: 900 } }
+  node_whole->db: { <<: *whole, setting: TIMEOUT_MS }

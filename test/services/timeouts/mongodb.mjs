@@ -1,0 +1,9 @@
+/** MongoDB's driver for Node. `GET /read` and `GET /write` make one call to the URL in the variable `db`. */
+import { MongoClient } from 'mongodb'
+import { serve } from './serve.mjs'
+
+const { db, TIMEOUT_MS } = process.env
+const client = new MongoClient(db, TIMEOUT_MS ? { timeoutMS: Number(TIMEOUT_MS) } : {})
+const items = client.db().collection('items')
+
+serve({ read: () => items.findOne({ _id: 1 }), write: () => items.insertOne({}) })
