@@ -8,6 +8,8 @@ export class IdleWatch {
   private lastDataMs = performance.now()
   /** who has ended the last silence with data that is no call, and after what time; null = nobody has */
   private goodbye: { by: Side; idleMs: number; atMs: number } | null = null
+  /** the end of the last call, if that had a stream. Pings and heartbeats between such calls are no use of the connection */
+  private lastStreamMs: number | null = null
   private isClosed = false
   /** the lab has made up the last answer, so neither side knows what the other one would do with the connection */
   private isMadeUp = false
@@ -21,7 +23,7 @@ export class IdleWatch {
 
   /** null = it is not free, or its idle time says nothing */
   get idleMs(): number | null {
-    return !this.isFree || this.isMadeUp ? null : performance.now() - this.lastDataMs
+    return !this.isFree || this.isMadeUp ? null : performance.now() - (this.lastStreamMs ?? this.lastDataMs)
   }
 
   /** Is called before the filter gets the data. */
@@ -38,7 +40,8 @@ export class IdleWatch {
   }
 
   /** The data since the last silence was a call. */
-  used(): void {
+  used(hasStream: boolean): void {
+    this.lastStreamMs = hasStream ? performance.now() : null
     this.goodbye = null
   }
 

@@ -133,9 +133,15 @@ export class Route implements RouteState {
     return [...this.connections].flatMap((one) => (this.probes.has(one) ? [] : (one.idle.idleMs ?? [])))
   }
 
-  /** Closes these connections, so that the next call needs a new one. */
+  /** Closes the connections that could take a further call, so that it needs a new one. Those with streams always can. */
   closeIdle(): void {
-    for (const one of this.connections) if (!this.probes.has(one) && one.idle.isFree) one.cut()
+    const hasRoom = ({ idle, filter }: TappedConnection): boolean =>
+      idle.isFree || (!filter.hasSilence && filter.waiting().some(({ stream }) => stream !== undefined))
+    for (const one of this.connections) if (!this.probes.has(one) && hasRoom(one)) one.cut()
+  }
+
+  resetDead(): void {
+    for (const one of this.connections) if (one.isDead) one.cut(undefined, 'reset')
   }
 
   waiting(): WaitingCall[] {
@@ -172,7 +178,7 @@ export class Route implements RouteState {
     this.counts.used++
     const record = (call: FilteredCall): void => {
       call.connection = connection.number
-      if (call.request !== undefined && call.request !== traitsOf(call.protocol).goodbye) connection.idle.used()
+      if (call.request !== undefined && call.request !== traitsOf(call.protocol).goodbye) connection.idle.used(call.stream !== undefined)
       recording.call(call)
     }
     const context: CallContext = {

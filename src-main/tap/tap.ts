@@ -194,6 +194,7 @@ export class Tap {
     this.armed = this.armed.filter((id) => !ids.includes(id))
     for (const route of this.routes.values()) for (const id of ids) route.removeHook(id)
     for (const route of this.routes.values()) route.endSilences(chosen)
+    if (!chosen) for (const route of this.routes.values()) route.resetDead()
   }
 
   /** Returns the routes between all replicas of a link. @param link null = those of all clients */

@@ -35,8 +35,8 @@ export interface ProtocolTraits {
   sendsOnlyCalls: boolean
   /** Each call can say how long its caller will wait. One that doesn't has no deadline. */
   statesDeadlines: boolean
-  /** Both ends can ping each other on a connection, also while a call waits, and close it if no reply comes. */
-  hasHeartbeats: boolean
+  /** Pings still pass while one call of a connection gets no answer, so keepalive notices only a dead connection. */
+  pingsBesideCalls: boolean
   /** A client may hold a call back until it has a connection, as with `wait-for-ready` or server selection. */
   waitsForServer: boolean
   hasTransactions: boolean
@@ -65,7 +65,7 @@ const UNREAD: ProtocolTraits = {
   hasStatuses: false,
   sendsOnlyCalls: false,
   statesDeadlines: false,
-  hasHeartbeats: false,
+  pingsBesideCalls: false,
   waitsForServer: false,
   hasTransactions: false,
   dataIn: null,
@@ -102,7 +102,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     ...UNREAD,
     title: 'gRPC',
     statesDeadlines: true,
-    hasHeartbeats: true,
+    pingsBesideCalls: true,
     waitsForServer: true,
     callsApplication: true,
     namedBy: 'route',
@@ -163,7 +163,6 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   amqp: {
     ...UNREAD,
     title: 'AMQP',
-    hasHeartbeats: true,
     namedBy: 'statement',
     dataIn: 'queues',
   },

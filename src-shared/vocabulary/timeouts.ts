@@ -6,7 +6,7 @@
  * - `answer`: the start of an answer.
  * - `stall`: the rest of an answer that has stopped after its head.
  * - `trickle`: the end of an answer that arrives byte by byte. Only a limit on the whole call ends this wait.
- * - `dead`: an answer on a connection that carries nothing any more, not even pings. A heartbeat ends this wait.
+ * - `dead`: an answer on a connection that carries nothing any more, not even pings. Keepalive ends this wait.
  * - `refused`: a service that refuses connections. Most callers fail at once, but some wait for it to come back.
  */
 export const WAIT_KINDS = ['connect', 'answer', 'stall', 'trickle', 'dead', 'refused'] as const

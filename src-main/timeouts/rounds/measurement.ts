@@ -220,9 +220,9 @@ export class Measurement {
       !target.isMessage &&
       // A stall without an end would keep the one connection from the questions about it.
       !(target.hasStream && call.waits.answer!.seen === 'still-waiting')
-    // A heartbeat matters only where no timeout ends the wait.
+    // Keepalive matters only where no timeout ends the wait.
     const endless = timed.filter(
-      ({ target, call }) => traitsOf(target.protocol).hasHeartbeats && call.waits.answer!.seen === 'still-waiting',
+      ({ target, call }) => traitsOf(target.protocol).pingsBesideCalls && call.waits.answer!.seen === 'still-waiting',
     )
     const trickles = timed.filter(hasBody).flatMap((one) => {
       const { ms, seen } = one.call.waits.answer!

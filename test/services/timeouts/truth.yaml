@@ -269,8 +269,9 @@ amqp:
   # Neither amqplib nor amqp091-go connects again unless it is told to.
   node_plain->broker: &unconfirmed { no_wait: unconfirmed, reconnects: false, flags: [no-reconnect] }
   go_plain->broker: *unconfirmed
+  # A lost publish leaves the whole connection silent, so the heartbeat ends the wait.
   # amqplib, lib/heartbeat.js: it looks each second, and gives up after two looks without data. The broker sends twice a second.
-  node_confirming->broker: { waits: { connect: none, answer: none, dead: [1500, 3000] }, reconnects: true }
+  node_confirming->broker: { waits: { connect: none, answer: [1500, 3000] }, reconnects: true }
   node_limited->broker:
     waits: { connect: 1100, answer: 700 }
     retries: { error: [200] }
@@ -279,7 +280,7 @@ amqp:
   python_plain->broker: { no_wait: unconfirmed, reconnects: true, idle: not-kept }
   # pika takes the broker's heartbeat of 60 s, and looks every 65 s (heartbeat.py).
   python_confirming->broker:
-    waits: { connect: 1100, answer: none, dead: [65000, 130000] }
+    waits: { connect: 1100, answer: [65000, 130000] }
     reconnects: true
     idle: not-kept
   go_limited->broker: { waits: { connect: 1200, answer: 800 }, reconnects: true }
