@@ -178,7 +178,8 @@ export class Route implements RouteState {
     this.counts.used++
     const record = (call: FilteredCall): void => {
       call.connection = connection.number
-      if (call.request !== undefined && call.request !== traitsOf(call.protocol).goodbye) connection.idle.used(call.stream !== undefined)
+      if (call.request !== undefined && call.request !== traitsOf(call.protocol).goodbye)
+        connection.idle.used(call.stream !== undefined)
       recording.call(call)
     }
     const context: CallContext = {

@@ -16,7 +16,7 @@ services:
   python_whole: { run: *python, env: { db: '${db.url}&retryReads=false&timeoutMS=900' } }
   java_default: { run: *java, env: *default }
   java_set: { run: *java, env: *set }
-  db: { use: mongodb, with: { replicaSet: true } } # a single server has no retryable writes
+  db: { use: mongodb, settings: { replicaSet: true } } # a single server has no retryable writes
 requests:
   node_default: { to: node_default, http: GET /read }
   node_default_write: { to: node_default, http: GET /write }
