@@ -3,6 +3,7 @@
  * may be in a process that holds them between runs. This passes orders to the right one, and keeps what the taps count.
  */
 import { randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { message } from '@shared/languages/message'
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import { closingReasons } from '@shared/run/figures/interventions'
@@ -76,10 +77,12 @@ export class Relay {
       for (const route of address.routes)
         if (!this.routes.has(route.proxy)) this.routes.set(route.proxy, { address, route, tap })
     }
+    const messageSalt = randomUUID()
     const configOf = (tap: Tap): RelayConfig['tap'] => ({
       originNs: clock.originNs,
       addresses: [...this.addresses].flatMap(([address, its]) => (its === tap ? [address] : [])),
       isAlwaysProxied: settings.hasOutsiders === true,
+      messageSalt,
     })
     for (const ports of this.borrowed) await ports.borrow(configOf(ports))
     const config: RelayConfig = { relayed: mesh.relayed, tap: configOf(this.own) }

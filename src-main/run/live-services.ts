@@ -5,7 +5,7 @@ import { requestsSent, type WorkloadRequest } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import { LATE } from '@shared/run/figures/impact'
-import { isErrorAnswer } from '@shared/run/records/call-outcomes'
+import { isAwaited, isErrorAnswer } from '@shared/run/records/call-outcomes'
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { median } from '@shared/stats/quantiles'
 import { isOk, type Request } from '../judge/requests'
@@ -79,13 +79,14 @@ export class ServiceWindow {
     const calls = this.links.map((link) => {
       const ended = bins.flatMap((bin) => bin.calls.filter((one) => one.link === link))
       const traffic = bins.flatMap((bin) => bin.traffic.filter((one) => one.link === link))
+      const awaited = ended.filter(isAwaited)
       const isRead = this.readable.has(link)
       return {
         link,
         perS: isRead ? perS(ended.length) : null,
         failedPerS: perS(ended.filter((call) => call.ending === 'cut' || isErrorAnswer(call)).length),
-        givenUpPerS: perS(ended.filter(({ ending }) => ending === 'given-up').length),
-        medianMs: isRead ? median(ended.map(({ tookMs }) => tookMs)) : null,
+        givenUpPerS: perS(awaited.filter(({ ending }) => ending === 'given-up').length),
+        medianMs: isRead ? median(awaited.map(({ tookMs }) => tookMs)) : null,
         bytesPerS: perS(traffic.reduce((sum, { sentBytes, receivedBytes }) => sum + sentBytes + receivedBytes, 0)),
       }
     })

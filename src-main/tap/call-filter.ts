@@ -38,6 +38,10 @@ export interface CallContext {
   isTimed?(): boolean
   /** the salt for fingerprints; null or absent = none are taken */
   salt?(): string | null
+  /** the salt for the hashes of messages, which are taken in every run */
+  messageSalt?(): string
+  /** is the same for all connections to one replica, on whatever link; absent = this is the only one */
+  service?: object
 }
 
 /** A caller that pipelines more requests than this is no longer followed. */
@@ -117,6 +121,10 @@ export class CallFilter implements Filter {
 
   get isMonitoring(): boolean {
     return this.conversation.isMonitoring?.() === true
+  }
+
+  get silencedBy(): string | undefined {
+    return this.streams.calls.find(({ hit, request }) => hit && request.isOneWay)?.hit?.id
   }
 
   get isWaiting(): boolean {
@@ -346,6 +354,7 @@ export class CallFilter implements Filter {
   /** @param answer null = the request is offered */
   private candidate({ request }: OpenCall, answer: Answer | null): Candidate {
     const allows = (action: CallAction): boolean => {
+      if (action.kind === 'redelivery') return false
       if (request.isOneWay) return action.kind === 'silence' || action.kind === 'reset'
       if (action.kind === 'trickle' && !this.protocol.endlessAnswer) return false
       if (action.kind !== 'error') return !request.isLogin

@@ -113,6 +113,7 @@ export class TappedConnection {
       toCaller: (chunk) => this.toCaller(chunk, this.downSource),
       answer: (chunk, isLast) => this.answer(chunk, isLast),
       cut: (ending) => this.dead || this.cut('fault', ending),
+      pauseCaller: (isPaused) => (isPaused ? caller.pause() : caller.resume()),
     })
     this.readCaller()
     const { silentAfterMs, mayBeAnswered } = destination

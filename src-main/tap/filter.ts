@@ -12,6 +12,8 @@ export interface Filter {
   readonly hasSilence: boolean
   /** a driver only watches the server on this connection */
   readonly isMonitoring?: boolean
+  /** the id of that fault, where no waiting call may show it: a call without an answer is recorded at once */
+  readonly silencedBy?: string | undefined
   /** Returns the calls that wait for an answer. */
   waiting(): WaitingCall[]
   fromCaller(chunk: Buffer): void
@@ -32,6 +34,8 @@ export interface FilterOutput {
   answer(chunk: Buffer, isLast: boolean): void
   /** Ends the connection for a fault. @param ending what the caller sees */
   cut(ending: Ending): void
+  /** Stops reading from the caller, or goes on. */
+  pauseCaller?(this: void, isPaused: boolean): void
 }
 
 /** A call whose `atNs` is on CLOCK_MONOTONIC. */

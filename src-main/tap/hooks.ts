@@ -40,6 +40,8 @@ export interface HookHit {
   carriedOut(this: void): void
   /** Says that the caller has given up the call. */
   givenUp(this: void): void
+  /** Calls back when the fault ends. */
+  whenOver(this: void, listener: () => void): void
 }
 
 /** The faults with `first` or `nth` that have chosen a call by its request, and wait for its answer; null = none. */
@@ -69,6 +71,8 @@ interface ActiveHook extends HookOptions {
   /** whether the call with this number is hit; null = the fault doesn't count, and draws its calls */
   isTurn: ((count: number) => boolean) | null
   isDrawn(): boolean
+  /** are called when it is removed */
+  listeners: (() => void)[]
 }
 
 /** A fault remembers this many names of calls that did not fit, and this much of each. */
@@ -106,16 +110,19 @@ export class ActiveHooks {
       fits: matcherOf(setting),
       isTurn: nth !== null ? isNth : first !== null ? (count) => count <= first : null,
       isDrawn: () => random() < share,
+      listeners: [],
     })
     return counts
   }
 
   remove(id: string): void {
-    this.active = this.active.filter((one) => one.id !== id)
+    const removed = this.active.find((one) => one.id === id)
+    this.active = this.active.filter((one) => one !== removed)
+    for (const listener of removed?.listeners ?? []) listener()
   }
 
   clear(): void {
-    this.active = []
+    for (const { id } of this.active) this.remove(id)
   }
 
   has(before: CallHook['before']): boolean {
@@ -196,7 +203,8 @@ function decide(one: ActiveHook, { isLogin }: Candidate, action: CallAction | nu
     onHit = undefined
     tell?.()
   }
-  return { id, before: hook.before, action, carriedOut, givenUp: () => void (one.tally.isGivenUp = true) }
+  const givenUp = (): void => void (one.tally.isGivenUp = true)
+  return { id, before: hook.before, action, carriedOut, givenUp, whenOver: (listener) => one.listeners.push(listener) }
 }
 
 /** Remembers a call that did not fit, as a hint for a fault that hits nothing. */

@@ -32,6 +32,8 @@ export class JoinedOutput implements FilterOutput {
     this.output.cut(ending)
   }
 
+  readonly pauseCaller = (isPaused: boolean): void => this.output.pauseCaller?.(isPaused)
+
   private add(pieces: Buffer[], chunk: Buffer): void {
     pieces.push(chunk)
     if (!this.isJoining) this.flush()

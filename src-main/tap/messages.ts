@@ -12,6 +12,8 @@ export interface TapConfig {
   addresses: TapAddress[]
   /** all data passes the proxies, because other programs may add toxics without telling the tap */
   isAlwaysProxied?: boolean
+  /** for the hashes of messages. All taps of a run get the same, and it is never stored; absent = a random one */
+  messageSalt?: string
 }
 
 /** The port at which one caller reaches a service. */

@@ -46,6 +46,7 @@ export class OpenCall {
     if (transaction !== undefined) call.transaction = transaction
     if (request.transactionStep) call.transactionStep = request.transactionStep
     if (request.deadlineMs !== undefined) call.deadlineMs = request.deadlineMs
+    if (request.isPushed) call.isPushed = true
     if (request.message) call.message = request.message
     const fault = this.hit?.id ?? this.delayedBy
     if (fault !== null) call.fault = fault

@@ -13,6 +13,8 @@ import { Exchanges } from './exchanges'
 import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
 import { JoinedOutput } from './joined-output'
 import type { Protocol } from './protocols/protocol'
+import { type AnyProtocol, isTwoWay } from './protocols/two-way'
+import { TwoWayFilter } from './two-way-filter'
 
 /** A protocol that can't tell by then is not the one. */
 const START_BYTES_MAX = 1_024
@@ -25,14 +27,14 @@ const NOWHERE: FilterOutput = { toService: ignore, toCaller: ignore, answer: ign
 
 export interface Expected {
   /** the protocols that the connection may have. A single one is taken for granted, unless TLS begins */
-  protocols: readonly Protocol[]
+  protocols: readonly AnyProtocol[]
   /** the connection begins with a line that is not the caller's */
   hasFirstLine?: boolean
 }
 
 export class RecognizingFilter implements Filter {
-  private calls: CallFilter | null = null
-  private protocol: Protocol | null = null
+  private calls: Filter | null = null
+  private protocol: AnyProtocol | null = null
   private readonly output: JoinedOutput
   /** sees all data, but passes none on */
   private readonly bytes: ByteFilter
@@ -73,6 +75,10 @@ export class RecognizingFilter implements Filter {
 
   get isMonitoring(): boolean {
     return this.calls?.isMonitoring === true
+  }
+
+  get silencedBy(): string | undefined {
+    return this.calls?.silencedBy
   }
 
   waiting(): WaitingCall[] {
@@ -160,7 +166,7 @@ export class RecognizingFilter implements Filter {
     else this.unreadAs = 'other'
   }
 
-  private read(protocol: Protocol): CallFilter {
+  private read(protocol: AnyProtocol): Filter {
     const { output, context } = this
     this.protocol = protocol
     // On a link that is declared as HTTP, `CallFilter` knows which other protocols show a wait.
@@ -173,13 +179,15 @@ export class RecognizingFilter implements Filter {
       this.bytes.toCaller(chunk)
       if (!this.isCatchingUp) send()
     }
-    return (this.calls = new CallFilter(
-      protocol,
+    const filterOf = (...both: [FilterOutput, CallContext]): Filter =>
+      isTwoWay(protocol) ? new TwoWayFilter(protocol, ...both) : new CallFilter(protocol, ...both)
+    return (this.calls = filterOf(
       {
         toService: (chunk) => this.isCatchingUp || output.toService(chunk),
         toCaller: (chunk) => toCaller(chunk, () => output.toCaller(chunk)),
         answer: (chunk, isLast) => toCaller(chunk, () => output.answer(chunk, isLast)),
         cut: output.cut,
+        pauseCaller: output.pauseCaller,
       },
       {
         ...context,

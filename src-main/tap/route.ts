@@ -37,6 +37,7 @@ export interface Recording {
   isTimed(this: void): boolean
   /** the salt for fingerprints; null = none are taken */
   salt(this: void): string | null
+  messageSalt(this: void): string
 }
 
 /** The wait for a caller's first data has an end, because a real server sees idle connections too. */
@@ -118,8 +119,9 @@ export class Route implements RouteState {
   endSilences(ids?: readonly string[]): void {
     for (const connection of this.connections) {
       const { filter } = connection
-      const isHeld = ({ fault }: WaitingCall): boolean => fault !== undefined && ids!.includes(fault)
-      if (filter.hasSilence && (!ids || filter.waiting().some(isHeld))) connection.cut('silence', 'reset')
+      if (!filter.hasSilence) continue
+      const faults = [filter.silencedBy, ...filter.waiting().map(({ fault }) => fault)]
+      if (!ids || ids.some((id) => faults.includes(id))) connection.cut('silence', 'reset')
     }
   }
 
@@ -188,6 +190,8 @@ export class Route implements RouteState {
       hooks: this.hooks,
       isTimed: recording.isTimed,
       salt: recording.salt,
+      messageSalt: recording.messageSalt,
+      service: target,
       unread: (reason) => {
         this.counts.unread++
         recording.unread(reason)

@@ -1,4 +1,5 @@
 /** The tap: owns the addresses of links to services, carries their connections, and reports what passes. */
+import { randomUUID } from 'node:crypto'
 import { singleCallFaults } from '@shared/plan/faults/single-calls'
 import type { IdleConnection, LinkCall, LinkTraffic } from '@shared/run/records/calls'
 import { proxyName } from './relay/proxy-name'
@@ -62,6 +63,7 @@ export class Tap {
   private idle: IdleConnection[] | null = null
   /** null = no fingerprints are taken */
   private salt: string | null = null
+  private messageSalt = ''
   private timer: NodeJS.Timeout | undefined
   private readonly gates: GateSetting
 
@@ -83,7 +85,7 @@ export class Tap {
    *
    * @throws if another program has one of the ports
    */
-  async configure({ originNs, addresses, isAlwaysProxied = false }: TapConfig): Promise<void> {
+  async configure({ originNs, addresses, isAlwaysProxied = false, messageSalt }: TapConfig): Promise<void> {
     clearInterval(this.timer)
     this.originNs = originNs === null ? null : Number(originNs)
     this.least = isAlwaysProxied ? PROXIED : NO_EFFECTS
@@ -92,6 +94,7 @@ export class Tap {
     this.armed = []
     this.idle = null
     this.salt = null
+    this.messageSalt = messageSalt ?? randomUUID()
     this.traffic.clear()
     this.reported.clear()
     const routes = new Map(addresses.flatMap((address) => address.routes.map(({ proxy, ports }) => [proxy, ports])))
@@ -264,6 +267,7 @@ export class Tap {
         },
         isTimed: () => this.idle !== null,
         salt: () => this.salt,
+        messageSalt: () => this.messageSalt,
         closedIdle: (closedBy, idleMs) => {
           const { link } = address.config
           if (link !== null && this.originNs !== null)

@@ -22,6 +22,10 @@ export const DATABASE_ERRORS = [
 ] as const
 export type DatabaseError = (typeof DATABASE_ERRORS)[number]
 
+/** A broker refuses a publish, reads no more from its publisher as under a memory alarm, or closes the connection. */
+export const BROKER_ERRORS = ['nack', 'blocked', 'shutdown'] as const
+export type BrokerError = (typeof BROKER_ERRORS)[number]
+
 export interface ProtocolTraits {
   /** its name in a sentence */
   title: string
@@ -42,10 +46,13 @@ export interface ProtocolTraits {
   hasTransactions: boolean
   /** what the store keeps its data in. A collection counts as a table */
   dataIn: 'tables' | 'keys' | 'queues' | null
-  /** the errors that the fault `database-error` can make */
-  errors: readonly DatabaseError[]
+  /** The called service begins calls too, as a broker does with its deliveries. */
+  pushes: boolean
+  /** the fault that makes the errors of a protocol without statuses, and the values of its parameter `error` */
+  errorFault: 'database-error' | 'broker-error'
+  errors: readonly (DatabaseError | BrokerError)[]
   /** one of them that fails ordinary statements, but no `ROLLBACK`, and leaves the connection open */
-  transientError: DatabaseError | null
+  transientError: DatabaseError | BrokerError | null
   /**
    * The codes with which the service says that it could not do its work. Others, such as a duplicate key, a wrong
    * password or the refusal of `HELLO` by an old Redis, are its answer.
@@ -69,6 +76,8 @@ const UNREAD: ProtocolTraits = {
   waitsForServer: false,
   hasTransactions: false,
   dataIn: null,
+  pushes: false,
+  errorFault: 'database-error',
   errors: [],
   transientError: null,
   failures: null,
@@ -164,7 +173,14 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     ...UNREAD,
     title: 'AMQP',
     namedBy: 'statement',
+    hasTransactions: true,
     dataIn: 'queues',
+    pushes: true,
+    errorFault: 'broker-error',
+    errors: BROKER_ERRORS,
+    transientError: 'nack',
+    failures: /^(?:NACK|CONNECTION_FORCED|RESOURCE_ERROR|INTERNAL_ERROR)$/,
+    goodbye: 'connection.close',
   },
   tcp: UNREAD,
 }

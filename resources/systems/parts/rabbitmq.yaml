@@ -3,6 +3,7 @@ system: 1
 name: RabbitMQ
 nodes: 1
 ports: [amqp, dist, epmd]
+speaks: amqp
 programs:
   rabbitmq-server: "On Debian and Ubuntu: apt install rabbitmq-server. On macOS: brew install rabbitmq. Elsewhere: micromamba create -n rabbitmq -c conda-forge rabbitmq-server, then add the bin folder of that environment to PATH."
 settings:

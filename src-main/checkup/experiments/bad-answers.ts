@@ -131,12 +131,14 @@ const prolonged: Choice = (subject, seen) => {
 const refusedStatements: Choice = (subject, seen) => {
   const { service, inbound } = subject
   const read = inUse(inbound, seen).flatMap((link) => linkIn(seen.control, link)?.protocol ?? [])
-  const error = traitsOf(seen.control ? read[0] : service.speaks).transientError
+  const { errorFault, transientError: error } = traitsOf(seen.control ? read[0] : service.speaks)
   if (error === null) return null
   const after = [`${service.name}-failing`]
-  const name = (error === 'shutdown' ? say.loading : say.deadlocks)(service.name)
+  const name = (error === 'nack' ? say.refusesMessages : error === 'shutdown' ? say.loading : say.deadlocks)(
+    service.name,
+  )
   return beyond(firstRuns(after, seen) ?? [], {
-    ...on(subject, 'errors', { fault: 'database-error', error }, after),
+    ...on(subject, 'errors', { fault: errorFault, error }, after),
     name,
   })
 }

@@ -83,7 +83,7 @@ function withErrors(plan: Plan, factor: number, seen: EarlierResults): Experimen
     keys: {
       ...(traitsOn(target).hasStatuses
         ? { fault: 'http-error', status: '500' }
-        : { fault: 'database-error', error: traitsOn(target).transientError! }),
+        : { fault: traitsOn(target).errorFault, error: traitsOn(target).transientError! }),
       target,
       share: ERROR_SHARE,
     },

@@ -5,7 +5,7 @@
 import type { LinkCall, LinkTraffic } from '@shared/run/records/calls'
 
 export type Reading = Pick<LinkTraffic, 'link' | 'connections' | 'sentBytes' | 'receivedBytes' | 'unread'>
-export type Call = Pick<LinkCall, 'link' | 'tookMs' | 'ending' | 'request' | 'protocol' | 'isLogin'>
+export type Call = Pick<LinkCall, 'link' | 'tookMs' | 'ending' | 'request' | 'protocol' | 'isLogin' | 'isPushed'>
 
 /** The tap reads its counters every 200 ms, so an answer can go on in the next reading. */
 const NEXT_READING_MS = 250
@@ -34,8 +34,8 @@ export class Pushes {
   }
 
   /** A download looks like pushes, and so do the answers to slow or blocking calls that overlap. */
-  addCall({ tookMs, ending }: Call, atMs: number): void {
-    if (ending !== 'answered' || tookMs <= NEXT_READING_MS) return
+  addCall({ tookMs, ending, isPushed }: Call, atMs: number): void {
+    if (ending !== 'answered' || isPushed || tookMs <= NEXT_READING_MS) return
     const endMs = atMs + tookMs
     for (const ms of this.timesMs.slice(this.timesMs.findLastIndex((one) => one < atMs) + 1)) {
       if (ms > endMs + NEXT_READING_MS) break

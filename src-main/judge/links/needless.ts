@@ -110,7 +110,7 @@ function trafficOf(link: string, { plan, run }: Records): { jobs: Job[]; routes:
     .map((one): Job => ({ fromMs: one.sentMs, toMs: one.settledMs, leftBy: hasLeft(one) ? 'user' : null }))
   const own: TimedCall[] = []
   for (const call of run.calls) {
-    if (call.request === undefined || call.isLogin) continue
+    if (call.request === undefined || call.isLogin || call.isPushed) continue
     if (call.link === link) own.push(call)
     else if (traitsOf(call.protocol).callsApplication && endsOf(call.link)[1] === caller)
       jobs.push({

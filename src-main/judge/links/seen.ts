@@ -2,7 +2,7 @@
 import type { Plan } from '@shared/plan/plan'
 import { linksOfCalls } from '@shared/result/facts/fault-links'
 import type { LinkPeriod } from '@shared/run/figures/impact'
-import { isErrorAnswer, serviceAnswerOf } from '@shared/run/records/call-outcomes'
+import { isAwaited, isErrorAnswer, serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { SKIPPED, type UnreadReason } from '@shared/run/records/calls'
 import { type ProtocolName, type ProtocolTraits, traitsOf } from '@shared/protocols/protocols'
 import { type FaultRecord, ranElsewhere } from '@shared/run/report'
@@ -39,7 +39,7 @@ export interface SeenLink {
   errorsMs: Map<string, Float64Array>
   /** the calls that the caller makes on its own clock, such as health checks. No other field but `traffic` has them */
   background: { routes: string[]; callsMs: Float64Array }
-  /** calls that got no complete answer, or took `LONG_MS` or more. Of statements that were given up together, the first */
+  /** calls on which the caller has waited, and that got no complete answer, or took `LONG_MS` or more. Of statements that were given up together, the first */
   unusual: (TimedCall & { countedMs: number })[]
   traffic: TimedTraffic[]
   /** the called service sent data by itself while no fault was in force, as on a subscription */
@@ -99,12 +99,14 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       own.background.push(atMs)
       continue
     }
-    if (request !== undefined && !call.isLogin) {
+    const isNotice = call.isPushed && kind === 'housekeeping'
+    if (request !== undefined && !call.isLogin && !isNotice) {
       own.all.push(atMs)
       if (traitsOf(protocol).namedBy === 'statement') addTo(own.statements, request, atMs)
     }
-    const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call))
-    const isUnusual = ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && kind !== 'delivery')
+    const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call)) && !isNotice
+    const isUnusual =
+      isAwaited(call) && (ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && kind !== 'delivery'))
     const isError = error !== undefined && error !== SKIPPED
     if (!isFailure && !isUnusual && !isError) continue
     const countedMs = countedAt({ fromMs: atMs, toMs: atMs + tookMs }, isFailure || ending === 'given-up', around.hits)
@@ -147,7 +149,9 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   })
 }
 
+/** Of a call without an answer, the lab knows only that it has passed it on. */
 function wasDelivered(call: TimedCall): boolean {
+  if (call.ending === 'sent') return !call.isWithheld
   const answer = serviceAnswerOf(call)
   return answer !== null && !call.isWithheld && !isErrorAnswer({ ...call, ...answer })
 }

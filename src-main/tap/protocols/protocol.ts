@@ -133,6 +133,8 @@ export interface Request {
   isChanging: boolean
   /** No answer is due, so the call ends as `sent` with `requestEnded`. Only a fault that loses requests can hit it. */
   isOneWay?: boolean
+  /** the service has begun it. Only in a `TwoWayProtocol` */
+  isPushed?: boolean
   /** a hash of its idempotency key */
   keyHash?: string
   /** how long the caller says that it will wait */

@@ -13,13 +13,13 @@ type Fault = Pick<ArmedFault, 'fault' | 'values'>
 
 /** Returns null if the protocol has no such fault, or if the question needs none on a call. */
 export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Fault | null {
-  const { hasStatuses, transientError, namedBy } = traitsOf(protocol)
+  const { hasStatuses, errorFault, transientError, namedBy } = traitsOf(protocol)
   switch (kind) {
     case 'reset':
       return { fault: 'lost-call', values: { as: 'reset' } }
     case 'error':
       if (hasStatuses) return { fault: 'http-error', values: { status: 503 } }
-      return transientError && { fault: 'database-error', values: { error: transientError } }
+      return transientError && { fault: errorFault, values: { error: transientError } }
     case 'throttled':
       return hasStatuses ? { fault: 'http-error', values: { status: 429, retryAfter: RETRY_AFTER_MS } } : null
     case 'stall':

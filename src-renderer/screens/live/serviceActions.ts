@@ -52,7 +52,7 @@ const onLink = (from: string, to: string, called: Service): Action[] => [
 
 /** Returns the faults on single calls. There are none for a service whose protocol isn't declared. */
 function errors(target: string, { speaks }: Service): Action[] {
-  const { namedBy, hasStatuses } = traitsOf(speaks)
+  const { namedBy, hasStatuses, errorFault } = traitsOf(speaks)
   if (namedBy === null) return []
   const ofProtocol: Action[] = hasStatuses
     ? [
@@ -60,10 +60,16 @@ function errors(target: string, { speaks }: Service): Action[] {
         { label: 'someErrors', fault: 'http-error', target, values: { status: '500', share: '20%' } },
         { label: 'throttle', fault: 'http-error', target, values: { status: '429', retryAfter: '2s' } },
       ]
-    : [
-        { label: 'readOnly', fault: 'database-error', target, values: { error: 'read-only', share: '20%' } },
-        { label: 'refuseLogins', fault: 'database-error', target, values: { error: 'too-many-connections' } },
-      ]
+    : errorFault === 'broker-error'
+      ? [
+          { label: 'refuseMessages', fault: errorFault, target, values: { error: 'nack', share: '20%' } },
+          { label: 'blockPublishers', fault: errorFault, target, values: { error: 'blocked' } },
+          { label: 'redeliver', fault: 'redelivery', target, values: { share: '20%' } },
+        ]
+      : [
+          { label: 'readOnly', fault: 'database-error', target, values: { error: 'read-only', share: '20%' } },
+          { label: 'refuseLogins', fault: 'database-error', target, values: { error: 'too-many-connections' } },
+        ]
   return [...ofProtocol, { label: 'resetAnswers', fault: 'lost-answer', target, values: { as: 'reset', share: '20%' } }]
 }
 

@@ -14,6 +14,7 @@ export const linkExperiments = {
     garbled: (service: string) => `${service} answers 200 with an error in the body`,
     prolonged: (service: string, ms: number) => `${service} answers 503 for ${duration(ms)}`,
     deadlocks: (service: string) => `${service} reports deadlocks`,
+    refusesMessages: (service: string) => `${service} refuses messages`,
     loading: (service: string) => `${service} answers LOADING`,
     justInTime: (service: string, ms: number | null) => `${service} answers just before the timeout${later(ms)}`,
     tooLate: (service: string, ms: number | null) => `${service} answers after the timeout${later(ms)}`,

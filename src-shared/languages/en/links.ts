@@ -75,6 +75,23 @@ export const links = {
     evidence: (link: string, hit: number, matched: number, error: string) =>
       `${link}: ${hit} of ${plural(matched, 'call')} failed with ${error}`,
   },
+  brokerError: {
+    help: 'makes a message broker refuse publishes, block its publishers, or close connections',
+    everyday: ['a queue is full', 'the broker has a memory alarm', 'the broker shuts down'],
+    caution: 'Only for AMQP 0-9-1 without TLS. A publisher without confirms never learns of a nack',
+    error: 'nack refuses a publish, blocked holds the connection until the fault ends, and shutdown closes it with 320',
+    evidence: (link: string, hit: number, matched: number, error: string) =>
+      `${link}: ${hit} of ${plural(matched, 'call')} met the broker error “${error}”`,
+    sizeName: 'calls that met the error',
+  },
+  redelivery: {
+    help: 'makes the broker deliver a message again that its consumer has acknowledged',
+    everyday: ['a message is delivered twice', 'an acknowledgement does not reach the broker'],
+    caution: 'Each message comes once more. Only for AMQP 0-9-1 without TLS, and not with automatic acknowledgement',
+    evidence: (link: string, hit: number, matched: number) =>
+      `${link}: ${hit} of ${plural(matched, 'acknowledged message')} went back to the queue`,
+    sizeName: 'messages requeued',
+  },
   effects: {
     answered: (link: string, injected: number, matched: number, status: number) =>
       `${link}: ${injected} of ${plural(matched, 'call')} answered with ${status}`,

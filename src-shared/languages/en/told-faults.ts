@@ -74,6 +74,13 @@ export const toldFaults = {
       values.error === 'too-many-connections'
         ? `The lab refused logins ${at} with “too many connections”${lasting(ms)}.`
         : `The lab answered ${calls(values)} ${at} with a database error${values.error ? ` (${values.error})` : ''}${lasting(ms)}.`,
+    'broker-error': (at, ms, values) =>
+      values.error === 'blocked'
+        ? `The lab blocked the publishers ${at}, as a broker does under a memory alarm${lasting(ms)}.`
+        : values.error === 'shutdown'
+          ? `The lab closed connections ${at}, as a broker does when it shuts down${lasting(ms)}.`
+          : `The lab refused ${calls(values)} ${at}, as a full queue does${lasting(ms)}.`,
+    redelivery: (at, ms) => `Acknowledged messages ${at} were delivered again${lasting(ms)}.`,
     loss: (at, ms, { share }) => `${share} of the messages ${at} were lost${lasting(ms)}.`,
     duplicate: (at, ms, { share }) => `${share} of the messages ${at} arrived twice${lasting(ms)}.`,
     reorder: (at, ms) => `Messages ${at} arrived out of order${lasting(ms)}.`,

@@ -63,6 +63,21 @@ export const links: typeof en.links = {
     refusesLogins: 'too-many-connections 拒绝的是新连接，不会让语句失败。请删除“statement”',
     evidence: (link, hit, matched, error) => `${link}：${matched} 次调用中有 ${hit} 次以 ${error} 失败`,
   },
+  brokerError: {
+    help: '让消息代理拒绝发布、阻塞发布者或关闭连接',
+    everyday: ['队列已满', '消息代理触发内存告警', '消息代理关闭'],
+    caution: '仅适用于不使用 TLS 的 AMQP 0-9-1。未启用发布确认的发布者无法得知消息被拒绝',
+    error: 'nack 拒绝发布，blocked 阻塞连接直到故障结束，shutdown 以 320 关闭连接',
+    evidence: (link, hit, matched, error) => `${link}：${matched} 次调用中有 ${hit} 次遇到消息代理错误“${error}”`,
+    sizeName: '遇到该错误的调用',
+  },
+  redelivery: {
+    help: '让消息代理再次投递消费者已确认的消息',
+    everyday: ['同一条消息被投递两次', '确认没有到达消息代理'],
+    caution: '每条消息只多投递一次。仅适用于不使用 TLS 的 AMQP 0-9-1，不适用于自动确认',
+    evidence: (link, hit, matched) => `${link}：${matched} 条已确认的消息中有 ${hit} 条重新入队`,
+    sizeName: '重新入队的消息',
+  },
   effects: {
     answered: (link, injected, matched, status) => `${link}：${matched} 次调用中有 ${injected} 次返回 ${status}`,
     noMoreErrors: (names) => `${names.join('、')}：调用恢复正常转发`,

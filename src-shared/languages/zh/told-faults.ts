@@ -61,6 +61,13 @@ export const toldFaults: typeof en.toldFaults = {
       values.error === 'too-many-connections'
         ? `${at}登录因连接数过多被拒绝${lasting(ms)}。`
         : `${at}${calls(values)}返回数据库错误${values.error ? `（${values.error}）` : ''}${lasting(ms)}。`,
+    'broker-error': (at, ms, values) =>
+      values.error === 'blocked'
+        ? `${at}发布者被阻塞，如同消息代理触发了内存告警${lasting(ms)}。`
+        : values.error === 'shutdown'
+          ? `${at}连接被关闭，如同消息代理正在关闭${lasting(ms)}。`
+          : `${at}${calls(values)}被拒绝，如同队列已满${lasting(ms)}。`,
+    redelivery: (at, ms) => `${at}已确认的消息被再次投递${lasting(ms)}。`,
     loss: (at, ms, { share }) => `${at}消息有 ${share} 丢失${lasting(ms)}。`,
     duplicate: (at, ms, { share }) => `${at}消息有 ${share} 重复到达${lasting(ms)}。`,
     reorder: (at, ms) => `${at}消息乱序到达${lasting(ms)}。`,

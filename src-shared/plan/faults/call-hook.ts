@@ -5,6 +5,7 @@
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import {
+  type BrokerError,
   type DatabaseError,
   type ProtocolName,
   type ProtocolTraits,
@@ -56,8 +57,10 @@ export type CallAction =
   | { kind: 'trickle' }
   /** the service gets the call, and the caller gets its answer no sooner than this long after the request */
   | { kind: 'delay'; ms: number }
+  /** in place of the acknowledgement of a pushed call, the service is asked to push its message again */
+  | { kind: 'redelivery' }
 
-export type CallError = HttpError | { database: DatabaseError }
+export type CallError = HttpError | { database: DatabaseError } | { broker: BrokerError }
 
 export interface HttpError {
   status: number

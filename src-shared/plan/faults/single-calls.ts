@@ -1,6 +1,6 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
-import { DATABASE_ERRORS } from '../../protocols/protocols'
+import { BROKER_ERRORS, DATABASE_ERRORS } from '../../protocols/protocols'
 import { choice, duration, integer, optional } from '../../yaml/field'
 import type { Call, DrawnTarget } from '../schedule'
 import { serviceOf } from '../topology/services'
@@ -18,6 +18,7 @@ import { type Conflict, type FaultCalls, faultsWith, type FaultContext } from '.
 import { peerProxy } from './proxy-calls'
 
 const { httpError, lostCall, lostAnswer, stalledAnswer, cutAnswer, databaseError, effects } = message.links
+const { brokerError, redelivery } = message.links
 const { share, route, statement, first, nth } = selectors
 
 const LOSSES = {
@@ -182,9 +183,54 @@ export const singleCallFaults = {
     hook: {
       before: 'request',
       act: ({ error }) => ({ kind: 'error', database: error }),
-      worksIn: ({ errors }, { error }) => errors.includes(error),
+      worksIn: ({ errorFault, errors }, { error }) => errorFault === 'database-error' && errors.includes(error),
       evidence: (link, hit, matched, { error }) => databaseError.evidence(link, hit, matched, error),
       sizeName: effects.errorShare,
+    },
+  }),
+
+  'broker-error': callFault({
+    help: brokerError.help,
+    everyday: brokerError.everyday,
+    caution: brokerError.caution,
+    cause: 'error-answers',
+    causeWith: ({ error }) => (error === 'blocked' ? 'no-answer' : null),
+    alsoCalled: ['amqp-error', 'rabbitmq-error', 'nack', 'memory-alarm', 'connection-blocked', 'queue-full'],
+    parameters: {
+      error: choice({
+        help: brokerError.error,
+        initial: 'nack',
+        options: BROKER_ERRORS,
+        synonyms: { refuse: 'nack', reject: 'nack', block: 'blocked', 'memory-alarm': 'blocked', close: 'shutdown' },
+      }),
+      share,
+      statement,
+      first,
+      nth,
+    },
+    calls: hookCalls,
+    hook: {
+      before: 'request',
+      act: ({ error }) => ({ kind: 'error', broker: error }),
+      worksIn: ({ errorFault, errors }, { error }) => errorFault === 'broker-error' && errors.includes(error),
+      evidence: (link, hit, matched, { error }) => brokerError.evidence(link, hit, matched, error),
+      sizeName: brokerError.sizeName,
+    },
+  }),
+
+  redelivery: callFault({
+    help: redelivery.help,
+    everyday: redelivery.everyday,
+    caution: redelivery.caution,
+    alsoCalled: ['redeliver', 'requeue', 'duplicate-delivery', 'at-least-once'],
+    parameters: { share, statement, first, nth },
+    calls: hookCalls,
+    hook: {
+      before: 'answer',
+      act: () => ({ kind: 'redelivery' }),
+      worksIn: ({ pushes }) => pushes,
+      evidence: (link, hit, matched) => redelivery.evidence(link, hit, matched),
+      sizeName: redelivery.sizeName,
     },
   }),
 }

@@ -62,7 +62,9 @@ function cellOf(period: LinkPeriod, link: LinkResult): RichText {
   const usual = valueOf(baseline)
   const notable = usedBy ? NOTABLE : Math.max(NOTABLE, chanceOfMix(baseline.requests, requests))
   const mark = value > notable * usual ? '▲' : value < usual / notable && !why ? '▼' : null
-  const text = `${why ? '≥ ' : ''}${hasCalls(link) ? (linkTraits(link).namedBy === 'statement' ? say.statements : say.calls)(factor(value)) : byteCount(value)}`
+  const { namedBy, pushes } = linkTraits(link)
+  const counted = namedBy === 'statement' && !pushes ? say.statements : say.calls
+  const text = `${why ? '≥ ' : ''}${hasCalls(link) ? counted(factor(value)) : byteCount(value)}`
   const marked: Inline = mark ? { kind: 'tone', tone: 'weak', text: `${mark} ${text}` } : text
   if (hasCalls(link)) return [marked, aside(say.per(usedBy))]
   const opened = factor(connections / requests)

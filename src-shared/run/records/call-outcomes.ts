@@ -3,6 +3,13 @@ import { meantStatus } from '../../protocols/rpc/errors'
 import type { CallAnswer, LinkCall } from './calls'
 import { traitsOf } from '../../protocols/protocols'
 
+/**
+ * Whether the caller has waited for an answer. Only then does the duration say how quick the called service was, and an
+ * end without an answer that the caller has timed out. On a pushed call, the time is the caller's own work.
+ */
+export const isAwaited = ({ isPushed, ending }: Pick<LinkCall, 'isPushed' | 'ending'>): boolean =>
+  !isPushed && ending !== 'sent'
+
 /** Whether the answer says that the called service could not do its work. Others, such as 404, are its answer. */
 export function isErrorAnswer(call: Omit<LinkCall, 'atNs'>): boolean {
   const { protocol, error, ending } = call

@@ -9,7 +9,7 @@ import type { UnreadReason } from '@shared/run/records/calls'
 import type { FilteredCall } from '../../../src-main/tap/filter'
 import { ActiveHooks } from '../../../src-main/tap/hooks'
 import { protocols } from '../../../src-main/tap/protocols'
-import type { Protocol } from '../../../src-main/tap/protocols/protocol'
+import type { AnyProtocol as Protocol } from '../../../src-main/tap/protocols/two-way'
 import { RecognizingFilter } from '../../../src-main/tap/recognizing-filter'
 import '../../seed'
 

@@ -1,0 +1,37 @@
+/** The figures of a link to a broker, on which some calls have no answer, and the broker begins others. */
+import { expect, it } from 'vitest'
+import { calls as callsSection } from '@shared/result/sections/links'
+import { type Call, isInFault, judgeShop, service } from './shop'
+
+const call = (request: string, more: Call): Call =>
+  ({ link: 'web->broker', protocol: 'amqp', request, status: undefined, tookMs: 0.5, ...more }) as Call
+const publish = (more: Call = {}): Call => call('PUBLISH jobs', { kind: 'write', ...more })
+const delivery = (more: Call = {}): Call => call('DELIVER jobs', { kind: 'delivery', isPushed: true, ...more })
+
+/** Judges a shop that makes these calls for each order under the fault. */
+function judged(...calls: Call[]) {
+  const model = judgeShop({
+    services: [service('web', ['broker']), service('broker', [], 'amqp')],
+    fault: { link: 'web->broker' },
+    course: (op, ms) => (op !== 'order' ? undefined : { calls: isInFault(ms) ? calls : [publish()] }),
+  })
+  return { model, period: model.report.links![0]!.periods[1]! }
+}
+
+it('a consumer that works for long, or never acknowledges, is neither a slow broker nor a timeout', () => {
+  const { period } = judged(delivery({ tookMs: 3_000 }), delivery({ ending: 'given-up', tookMs: 300 }))
+  expect(period).toMatchObject({ calls: 160, failed: 0, given_up: 0 })
+  expect([period.timeout, period.waited_ms]).toEqual([undefined, undefined])
+})
+
+it('a nack of the broker counts as failed, but not one of a consumer', () => {
+  const { period } = judged(publish({ error: 'NACK' }), delivery({ error: 'REQUEUED' }), delivery({ error: 'REJECTED' }))
+  expect(period).toMatchObject({ failed: 80, errors: { NACK: 80, REQUEUED: 80, REJECTED: 80 } })
+})
+
+it('a publish without confirms counts as a call, and a notice of the broker only as an error', () => {
+  const notice = call('channel.close', { kind: 'housekeeping', isPushed: true, ending: 'sent', error: 'NOT_FOUND' })
+  const { model, period } = judged(publish({ ending: 'sent' }), notice)
+  expect(period).toMatchObject({ calls: 80, failed: 0, errors: { NOT_FOUND: 80 } })
+  expect(JSON.stringify(callsSection(model))).not.toContain('statement')
+})
