@@ -25,7 +25,7 @@ const JARS = [
   'org.mongodb:mongodb-driver-sync:5.15.0',
   'com.zaxxer:HikariCP:6.3.0',
 ]
-const GO_FILES = ['go.mod', 'go.sum', 'drivers.go', 'grpc.go']
+const GO_FILES = ['go.mod', 'go.sum', 'drivers.go', 'amqp.go', 'grpc.go']
 
 /** @typedef {'node' | 'python' | 'java' | 'go'} Language */
 

@@ -48,6 +48,8 @@ func main() {
 
 func carryOut(verb string, fields []string) (string, error) {
 	switch verb {
+	case "amqp":
+		return carryOutAmqp(fields[0], fields[1:])
 	case "grpc":
 		return carryOutGrpc(fields[0], fields[1:])
 	case "connect":
