@@ -3,7 +3,6 @@
  * may be in a process that holds them between runs. This passes orders to the right one, and keeps what the taps count.
  */
 import { randomUUID } from 'node:crypto'
-import { randomUUID } from 'node:crypto'
 import { message } from '@shared/languages/message'
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import { closingReasons } from '@shared/run/figures/interventions'

@@ -7,7 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import { learnersOf, votersOf } from '@shared/plan/targets/outage'
 import { alertMessage } from '@shared/result/words/alert-text'
 import type { AlertResult } from '@shared/run/figures/slo'
-import { isAwaited, isErrorAnswer } from '@shared/run/records/call-outcomes'
+import { isErrorAnswer } from '@shared/run/records/call-outcomes'
 import {
   type ObservedCall,
   type Observed,
@@ -77,7 +77,7 @@ function* seenByClients({ requests }: TimedRun, good: Good): Iterable<ObservedRe
 function* seenOnLinks({ calls }: TimedRun): Iterable<ObservedCall> {
   for (const call of calls) {
     const { link, atMs, tookMs, ending, request } = call
-    if (!isAwaited(call) || (call.kind === 'delivery' && ending === 'answered')) continue
+    if (ending === 'sent' || call.isPushed || (call.kind === 'delivery' && ending === 'answered')) continue
     const isAnswer = ending === 'answered' || ending === 'injected'
     const seen = isAnswer ? (isErrorAnswer(call) ? 'error' : 'answer') : ending
     yield { link, atMs, tookMs, isRead: request !== undefined, ending: seen }

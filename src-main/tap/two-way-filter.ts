@@ -17,7 +17,7 @@ import type { Outcome, Request, RequestPosition } from './protocols/protocol'
 import type { Block, Dialogue, Failure, TwoWayProtocol } from './protocols/two-way'
 
 /** A consumer without a prefetch limit gets a whole backlog at once. Beyond this, the connection is no longer followed. */
-const OPEN_CALLS_MAX = 100_000
+const OPEN_CALLS_MAX = 50_000
 /** how long a loss waits for the answers to the calls ahead of it */
 const AHEAD_WITHIN_MS = 200
 /** Beyond this a blocked caller has to wait, as it does when the buffers of its socket are full. */
@@ -327,6 +327,7 @@ export class TwoWayFilter implements Filter {
   /** Passes all further data on unread. A connection that depends on the tap's changes can't go on. */
   private stopReading(): void {
     this.isUnread = true
+    this.dialogue.forget()
     if (this.hasSilence) return
     if (this.dialogue.isRenumbering || this.up.isBlocked || this.refusals.size > 0) return this.output.cut('end')
     this.calls.clear()

@@ -33,6 +33,8 @@ export interface Dialogue<R extends Request = Request> {
   failure(request: R, error: CallError): Failure | null
   /** Returns the answer to one pushed call. @param isRequeued it asks the service to push the message again */
   acknowledgement(request: R, isRequeued: boolean): Buffer
+  /** Frees what it remembers, because the rest of the connection is not read. */
+  forget(): void
 }
 
 export type Failure = Refusal | Shutdown | Block

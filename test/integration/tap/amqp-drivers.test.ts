@@ -115,10 +115,11 @@ describe.for([
     await order('close')
   })
 
-  it('a failed login is recorded with its code', async (context) => {
+  it('a failed login is recorded', async (context) => {
     const { tap, order, work } = await connected(context, 'plain')
     expect(await order('connect', tap.port, 'plain', 'wrong')).toBe('closed 403')
-    expect(await work()).toEqual(['LOGIN: ACCESS_REFUSED'])
+    // amqp091-go doesn't ask for the reason, so the broker only closes the connection.
+    expect(await work()).toEqual([language === 'go' ? 'LOGIN: cut' : 'LOGIN: ACCESS_REFUSED'])
   })
 
   it('a refused publish gets a nack, and later ones get their own confirms', async (context) => {
@@ -174,6 +175,7 @@ describe.for([
       await connect()
     }
     expect(await queued(1)).toEqual(['cut-answer'])
+    await tap.order({ type: 'waiting' })
     expect(tap.lostAnswers()).toEqual([undefined, undefined, {}, {}, {}])
   })
 

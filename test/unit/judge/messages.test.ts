@@ -25,7 +25,11 @@ it('a consumer that works for long, or never acknowledges, is neither a slow bro
 })
 
 it('a nack of the broker counts as failed, but not one of a consumer', () => {
-  const { period } = judged(publish({ error: 'NACK' }), delivery({ error: 'REQUEUED' }), delivery({ error: 'REJECTED' }))
+  const { period } = judged(
+    publish({ error: 'NACK' }),
+    delivery({ error: 'REQUEUED' }),
+    delivery({ error: 'REJECTED' }),
+  )
   expect(period).toMatchObject({ failed: 80, errors: { NACK: 80, REQUEUED: 80, REJECTED: 80 } })
 })
 

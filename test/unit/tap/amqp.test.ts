@@ -59,7 +59,10 @@ type Step = (last: { publish: number; delivery: number }, body: string) => Scrip
 const STEPS: Step[] = [
   () => ({ turns: [up(HEARTBEAT), down(HEARTBEAT)], calls: [] }),
   (last, body) => ({
-    turns: [up(...interleaved(publish(2, body, 7), publish(1, body, 7))), down(settling(1, 'basic.ack', ++last.publish))],
+    turns: [
+      up(...interleaved(publish(2, body, 7), publish(1, body, 7))),
+      down(settling(1, 'basic.ack', ++last.publish)),
+    ],
     calls: ['PUBLISH jobs → sent', 'PUBLISH jobs'],
   }),
   (last, body) => ({
@@ -125,7 +128,9 @@ describe('AMQP', () =>
 const played = (turns: Turn[], fault?: string, values = {}) => {
   const all = play([amqp], [...OPENING.turns, ...turns], fault ? { fault: { fault, values } } : {})
   const sentBy = (side: Turn[0]): Buffer =>
-    all.sent()[side].subarray(Buffer.concat(OPENING.turns.flatMap(([by, bytes]) => (by === side ? [bytes] : []))).length)
+    all
+      .sent()
+      [side].subarray(Buffer.concat(OPENING.turns.flatMap(([by, bytes]) => (by === side ? [bytes] : []))).length)
   return { ...all, calls: all.calls.slice(OPENING.calls.length), sentBy }
 }
 

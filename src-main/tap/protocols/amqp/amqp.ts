@@ -28,6 +28,7 @@ export const amqp: TwoWayProtocol<AmqpRequest> = {
       get isRenumbering() {
         return session.isRenumbering
       },
+      forget: () => session.channels.clear(),
       failure: (request, error) => ('broker' in error ? failureOf(session, request, error.broker) : null),
       acknowledgement: ({ channel, tag }, isRequeued) =>
         isRequeued ? settling(channel, 'basic.reject', tag!, 1) : settling(channel, 'basic.ack', tag!),
