@@ -1,8 +1,9 @@
 /**
  * Measures what the tap costs for a statement: `node test/bench/statements.mjs --port 5432 [--user app] [--rounds 15]`,
- * with a PostgreSQL server of your own on 127.0.0.1. The statements only compute, and touch no table.
+ * with a PostgreSQL server of your own on 127.0.0.1. The statements only compute, and touch no table. With
+ * `--mongodb`, the port is that of a MongoDB server without accounts.
  *
- * The driver `pg` sends one statement at a time on three connections: directly, through a tap that only passes bytes, and
+ * The driver sends one statement at a time on three connections: directly, through a tap that only passes bytes, and
  * through one that reads them. They take turns, so the figures of one round can be compared. The tap has a process of its
  * own, as in a run.
  */
@@ -10,6 +11,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { cpus, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
+import { MongoClient } from 'mongodb'
 import pg from 'pg'
 import { runnerImport } from 'vite'
 import { inRoot } from '../../src-main/setup/places.mjs'
@@ -20,12 +22,25 @@ const WAYS = ['direct', 'tap, bytes only', 'tap, reading']
 const selectWith = (total) =>
   `SELECT o.id, o.total, o.state FROM (VALUES ($1::int, ${total}, 'paid')) o (id, total, state) WHERE o.id IN (1, 2, 3)`
 let count = 0
-/** The tap remembers the shape of a text that it has seen. */
-const TEXTS = { 'the same': () => selectWith(9.5), 'always new': () => selectWith(`${count++}.5`) }
+const POSTGRESQL = {
+  connect: (one) => new pg.Client({ host: '127.0.0.1', port: one, user }).connect(),
+  // The tap remembers the shape of a text that it has seen.
+  statements: {
+    'the same': (client) => client.query(selectWith(9.5), [1]),
+    'always new': (client) => client.query(selectWith(`${count++}.5`), [1]),
+  },
+  end: (client) => client.end(),
+}
+const ORDER = [{ $documents: [{ id: 1, total: 9.5, state: 'paid' }] }, { $match: { id: { $in: [1, 2, 3] } } }]
+const MONGODB = {
+  connect: (one) => MongoClient.connect(`mongodb://127.0.0.1:${one}/?directConnection=true`),
+  statements: { aggregate: (client) => client.db().aggregate(ORDER).toArray() },
+  end: (client) => client.close(),
+}
 
 const text = { type: 'string' }
-const options = { port: text, user: text, rounds: { ...text, default: '15' } }
-const { port, user, rounds } = parseArgs({ options }).values
+const options = { port: text, user: text, mongodb: { type: 'boolean' }, rounds: { ...text, default: '15' } }
+const { port, user, mongodb, rounds } = parseArgs({ options }).values
 const load = async (path) =>
   (await runnerImport(inRoot(path), { resolve: { alias: { '@shared': inRoot('src-shared') } } })).module
 const print = (line) => process.stdout.write(`${line}\n`)
@@ -65,14 +80,14 @@ async function measure() {
   const tap = fork(import.meta.filename, process.argv.slice(2))
   const [ports] = await once(tap, 'message')
   const ask = async (question) => (tap.send(question), (await once(tap, 'message'))[0])
-  const clients = [Number(port), ...ports].map((one) => new pg.Client({ host: '127.0.0.1', port: one, user }))
-  for (const client of clients) await client.connect()
+  const { connect, statements, end } = mongodb ? MONGODB : POSTGRESQL
+  const clients = await Promise.all([Number(port), ...ports].map(connect))
   print('| text | way | µs for a statement | ratio to direct | processor time of the tap, µs |\n|---|---|---|---|---|')
-  for (const [kind, textOf] of Object.entries(TEXTS)) {
+  for (const [kind, send] of Object.entries(statements)) {
     const ways = WAYS.map((name, index) => ({ name, client: clients[index], timesUs: [], cpuUs: [] }))
     for (let round = -WARM_UP_ROUNDS; round < rounds; round++)
       for (const { client, timesUs, cpuUs } of ways) {
-        const [before, tookUs] = [await ask('cpu'), await turnOf(client, textOf)]
+        const [before, tookUs] = [await ask('cpu'), await turnOf(client, send)]
         if (round < 0) continue
         timesUs.push(tookUs)
         cpuUs.push(((await ask('cpu')) - before) / STATEMENTS_PER_TURN)
@@ -85,16 +100,16 @@ async function measure() {
   const { calls, bytes } = await ask('records')
   print(`${calls} statements recorded, ${(bytes / calls).toFixed(1)} bytes each`)
   print(`${cpus().length} cores (${cpus()[0].model}), Node ${process.versions.node}, load ${loadavg()[0].toFixed(1)}`)
-  for (const client of clients) await client.end()
+  for (const client of clients) await end(client)
   tap.disconnect()
 }
 
 /** Resolves with the median time of a statement, in µs. */
-async function turnOf(client, textOf) {
+async function turnOf(client, send) {
   const tookUs = []
   while (tookUs.length < STATEMENTS_PER_TURN) {
     const sentMs = performance.now()
-    await client.query(textOf(), [1])
+    await send(client)
     tookUs.push(1_000 * (performance.now() - sentMs))
   }
   return median(tookUs)

@@ -63,7 +63,7 @@ export const links = {
     sizeName: 'answers cut off',
   },
   databaseError: {
-    help: 'fails statements or logins with an error of PostgreSQL, MySQL or Redis',
+    help: 'fails statements or logins with an error of PostgreSQL, MySQL, Redis or MongoDB',
     everyday: [
       'the database reports a deadlock',
       'a write reaches a read-only replica',

@@ -56,7 +56,7 @@ export const links: typeof en.links = {
     sizeName: '被截断的响应',
   },
   databaseError: {
-    help: '让语句或登录以 PostgreSQL、MySQL 或 Redis 自身的错误失败',
+    help: '让语句或登录以 PostgreSQL、MySQL、Redis 或 MongoDB 自身的错误失败',
     everyday: ['数据库报告死锁', '写请求到达只读副本', '数据库连接数过多'],
     caution: '数据库不会执行这些语句。不适用于使用 TLS 的连接',
     error: '错误的种类；too-many-connections 拒绝新连接，其余的让语句失败',

@@ -1,5 +1,6 @@
 /** Says what a command of MongoDB does, and names it with its collection. */
 import type { Request } from '../protocol'
+import { withoutNumbers } from '../sql/tokens'
 import type { Fields } from './fields'
 
 export interface Command extends Pick<Request, 'name' | 'kind' | 'isChanging' | 'transactionStep'> {
@@ -49,13 +50,16 @@ export function commandOf(body: Fields): Command {
   const transactionStep = STEPS.get(verb as never)
   return {
     verb,
-    name: collection ? `${verb} ${collection}` : verb,
+    name: nameOf(verb, collection),
     kind: transactionStep ? 'transaction' : isWrite ? 'write' : READS.has(verb) ? 'read' : 'housekeeping',
     transactionStep,
     isChanging: isWrite || transactionStep === 'commit',
     isTailing: stages[0] === '$changeStream' || (verb === 'find' && Boolean(body.number('tailable'))),
   }
 }
+
+export const nameOf = (verb: string, collection = ''): string =>
+  collection === '' ? verb : `${verb} ${withoutNumbers(collection)}`
 
 function stagesOf(body: Fields): (string | undefined)[] {
   const pipeline = body.within('pipeline')

@@ -4,7 +4,7 @@
  */
 import { hash } from 'node:crypto'
 import { type CallListener, LOGIN, type MessageReader } from '../protocol'
-import { CLEAN_UPS, commandOf, HELLOS, LOGINS } from './commands'
+import { CLEAN_UPS, commandOf, HELLOS, LOGINS, nameOf } from './commands'
 import { Fields } from './fields'
 import {
   bodyOf,
@@ -103,7 +103,7 @@ function requestOf(message: Message): { request: MongodbRequest; body: Fields } 
     id,
     form: 'legacy',
     verb,
-    name: `${verb} ${collection}`,
+    name: nameOf(verb, collection),
     kind: isWrite ? 'write' : 'read',
     isChanging: isWrite,
     isOneWay: isWrite,

@@ -24,22 +24,30 @@ export interface Session {
   isMonitoring: boolean
 }
 
+const RECENT_KEYS = 10_000
+
+/** Remembers at least the keys that were set most recently, and at most twice as many. */
+class Recent<K, V> {
+  private newer = new Map<K, V>()
+  private older = new Map<K, V>()
+
+  get(key: K): V | undefined {
+    return this.newer.get(key) ?? this.older.get(key)
+  }
+
+  set(key: K, value: V): V {
+    if (this.newer.size === RECENT_KEYS) [this.older, this.newer] = [this.newer, new Map()]
+    this.newer.set(key, value)
+    return value
+  }
+}
+
 /** A driver sends each command on any connection of its pool, so these belong to no connection. */
-const [transactions, tailingCursors] = [new Map<string, number>(), new Map<bigint, true>()]
-const REMEMBERED_MAX = 20_000
+const [transactions, tailingCursors] = [new Recent<string, number>(), new Recent<bigint, true>()]
 
 /** Returns the number of a transaction. It is kept after the commit, which may be sent again. */
-export const transactionOf = (key: string): number =>
-  remember(transactions, key, transactions.get(key) ?? nextTransaction())
+export const transactionOf = (key: string): number => transactions.set(key, transactions.get(key) ?? nextTransaction())
 
-export const addTailing = (cursor: bigint): void => void remember(tailingCursors, cursor, true)
-export const isTailing = (cursor: bigint): boolean =>
-  tailingCursors.has(cursor) && remember(tailingCursors, cursor, true)
-
-/** Forgets the key that has been unused for longest, if there are too many. */
-function remember<K, V>(map: Map<K, V>, key: K, value: V): V {
-  map.delete(key)
-  map.set(key, value)
-  if (map.size > REMEMBERED_MAX) map.delete(map.keys().next().value!)
-  return value
-}
+export const addTailing = (cursor: bigint): true => tailingCursors.set(cursor, true)
+/** A cursor that is still in use is not forgotten. */
+export const isTailing = (cursor: bigint): boolean => tailingCursors.get(cursor) === true && addTailing(cursor)

@@ -132,8 +132,11 @@ const isOperand = (token = ','): boolean => /^[\w"`?)\]\u0080-\uffff]/.test(toke
 
 function nameOf(written: string): string {
   const name = written.length > NAME_CHARS_MAX ? written.slice(0, NAME_CHARS_MAX) + MORE : written
-  return /\d/.test(name) ? name.replace(NUMBERED, (part) => (/\d/.test(part) ? VALUE : part)) : name
+  return withoutNumbers(name)
 }
+
+export const withoutNumbers = (name: string): string =>
+  /\d/.test(name) ? name.replace(NUMBERED, (part) => (/\d/.test(part) ? VALUE : part)) : name
 
 /** Returns the position after the closing quote; -1 = there is none. Two quotes stand for one. */
 function endOfQuoted(text: string, from: number, hasEscapes: boolean): number {
