@@ -9,6 +9,7 @@ import { loadavg, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { Redis } from 'ioredis'
+import { MongoClient } from 'mongodb'
 import mysql from 'mysql2/promise'
 import pg from 'pg'
 import { createServer } from 'vite'
@@ -42,6 +43,14 @@ const STORES = {
         insert into t${at} (balance, note) select 1000, md5(a.n) from n a, n b limit ${size}`)
     await client.query('drop table n')
     return { write: () => client.query(DEBIT), end: () => client.end() }
+  },
+  async mongodb(port, rows) {
+    const client = new MongoClient(`mongodb://127.0.0.1:${port}/app`)
+    const table = (at) => client.db().collection(`t${at}`)
+    for (const [at, length] of sizesOf(rows).entries())
+      await table(at).insertMany(Array.from({ length }, (_, id) => ({ id, balance: 1_000, note: 'x'.repeat(32) })))
+    const debit = () => table(0).updateOne({ id: 7 }, { $inc: { balance: -5 } })
+    return { write: () => debit().then(() => table(1).insertOne({ balance: 5 })), end: () => client.close() }
   },
   async valkey(port, rows) {
     const client = new Redis(port, '127.0.0.1')

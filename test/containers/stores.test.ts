@@ -53,7 +53,7 @@ it('reads the servers of a compose project with their own passwords, and says wh
     }
     expect(unseenIn(await data.snapshot()).map(({ store, why }) => `${store}: ${why}`)).toEqual([
       'hidden: it has refused each account that its variables and its command name',
-      'other: Faultline doesn’t recognize this service as PostgreSQL, MySQL or Redis',
+      'other: Faultline doesn’t recognize this service as PostgreSQL, MySQL, MongoDB or Redis',
     ])
   })
 })

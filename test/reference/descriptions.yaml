@@ -57,17 +57,20 @@ checks:
   NAME3: { each: NAME3, then: { to: NAME2, http: 'GET /${b}', form: { NAME1: a, NAME2: [a] } } }
   NAME4: { each: NAME3, then: { sql: 'a ${b}', in: NAME2, is: a } }
   NAME5: { each: NAME3, then: { redis: 'a ${b}', in: NAME2 } }
+  NAME31: { each: NAME3, then: { mongodb: 'db.jobs.find({ id: "${b}" })', in: NAME2 } }
   NAME6: { each: NAME3, then: 'GET /${b}', by: a }
   NAME7: { finally: { to: NAME2, http: GET /, headers: { NAME: a }, basicAuth: a, body: a, ok: 200, contains: a, has: a, lacks: a, okErrors: a } }
   NAME8: { finally: { to: NAME2, http: GET /, json: a, ok: [200], contains: [a], lacks: [a], okErrors: [a] } }
   NAME9: { finally: { to: NAME2, http: GET /, form: { NAME1: a, NAME2: [a] } } }
   NAME10: { finally: { sql: a, in: NAME2, is: a } }
   NAME11: { finally: { redis: a, in: NAME2 } }
+  NAME32: { finally: { mongodb: db.jobs.count(), in: NAME2 } }
   NAME12: { finally: { command: a } }
   NAME13: { finally: GET / }
   NAME14: { each: NAME3, atMostOnce: { link: a, call: a } }
   NAME15: { each: NAME3, atMostOnce: { sql: 'a ${b}', in: NAME2 } }
   NAME16: { each: NAME3, atMostOnce: { redis: 'a ${b}', in: NAME2 } }
+  NAME33: { each: NAME3, atMostOnce: { mongodb: 'db.jobs.find({ id: "${b}" })', in: NAME2 } }
 promises: { needs: { NAME1: NAME2, NAME2: [NAME2] } }
 remedies:
   - { prevents: a, in: [a], settings: { NAME1: 1 } }

@@ -41,7 +41,7 @@ offers:                           # without directConnection, a client would lea
   url: mongodb://${user}:${password}@${address}/${database}?directConnection=true
 knownAs:                          # in the files of other tools
   names: [mongo]
-  images: [mongo, mongodb, mongodb-community-server]
+  images: [mongo, mongodb, mongodb-community-server, percona-server-mongodb]
   programs: [mongod]
   schemes: [mongodb]
   port: 27017

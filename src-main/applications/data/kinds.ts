@@ -2,7 +2,8 @@
 import { type Description, textFor } from '@shared/descriptions/description'
 import { type KnownPart, knownPartsOf, partKnownAs } from '@shared/descriptions/known-parts'
 import { shippedParts } from '../loading/read-system'
-import { mysqlLogins, postgresqlLogins, redisLogins, type ServerStart } from './logins'
+import { mongodbLogins, mysqlLogins, postgresqlLogins, redisLogins, type ServerStart } from './logins'
+import { MongodbReader } from './mongodb'
 import { MysqlReader } from './mysql'
 import { binlogOptions } from './mysql-feed'
 import { PostgresqlReader } from './postgresql'
@@ -40,6 +41,13 @@ export const KINDS: Readonly<Record<string, ServerKind>> = {
     options: binlogOptions,
     programs: ['mysqld', 'mariadbd', 'mysqld_safe'],
     dataFolder: /--datadir[= ]/,
+  },
+  mongodb: {
+    reader: () => new MongodbReader(),
+    logins: mongodbLogins,
+    options: () => [],
+    programs: [],
+    dataFolder: null,
   },
   valkey: { reader: () => new RedisReader(), logins: redisLogins, options: () => [], programs: [], dataFolder: null },
 }

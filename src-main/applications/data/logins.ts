@@ -49,6 +49,17 @@ export async function redisLogins(start: ServerStart): Promise<StoreLogin[]> {
   return [...new Set(passwords)].map((password) => ({ user: '', password, database: '' }))
 }
 
+/** Without a root account, most images let everyone in. Bitnami's has variables of its own. */
+export async function mongodbLogins(start: ServerStart): Promise<StoreLogin[]> {
+  const of = (...keys: string[]) => firstOf(start, ['MONGO_INITDB', 'MONGODB_INITDB', 'MONGODB'], keys)
+  const database = await of('DATABASE')
+  const accounts = [
+    { user: (await of('ROOT_USERNAME', 'ROOT_USER')) || 'root', password: await of('ROOT_PASSWORD'), database },
+    { user: await of('USERNAME'), password: await of('PASSWORD'), database },
+  ]
+  return [...accounts.filter(({ password }) => password !== ''), { user: '', password: '', database }]
+}
+
 /** Returns the first variable that is set, or else the file that its twin with `_FILE` names; '' = there is none. */
 async function firstOf({ variables, linesOf }: ServerStart, prefixes: string[], keys: string[]): Promise<string> {
   for (const name of prefixes.flatMap((prefix) => keys.map((key) => `${prefix}_${key}`))) {

@@ -34,4 +34,6 @@ const OF_ONE_VALUE = new Set('GET HGET HEXISTS SISMEMBER ZSCORE ZRANK LINDEX STR
 
 /** Whether it is known without a server that a query has only one value. For SQL, only the answer shows that. */
 export const hasOneValue = ({ language, text }: Query): boolean =>
-  language === 'redis' && OF_ONE_VALUE.has(redisWordsOf(text)[0]!)
+  language === 'redis'
+    ? OF_ONE_VALUE.has(redisWordsOf(text)[0]!)
+    : language === 'mongodb' && /\.findOne\s*\(/.test(text)

@@ -34,9 +34,12 @@ export interface Asked<Request> {
   request: Request
 }
 
+/** Each is also the key under which a query is written. */
+export const QUERY_LANGUAGES = ['sql', 'redis', 'mongodb'] as const
+
 export interface Query {
   kind: 'query'
-  language: 'sql' | 'redis'
+  language: (typeof QUERY_LANGUAGES)[number]
   /** the service that has the data */
   store: string
   text: string

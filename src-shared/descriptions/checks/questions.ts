@@ -12,13 +12,12 @@ import { readRequestText } from '../named/texts'
 import { READER_KEYS, readReader, type RequestContext } from '../sections/named-requests'
 import { type PlaceholderNames, readCommand } from '../texts/texts'
 import type { ExpectedValue, Query, Question } from './check'
+import { QUERY_LANGUAGES } from './kinds'
 
 const { help, read: say } = message.declaredChecks
 
-export const QUERY_KEYS = ['sql', 'redis', 'in']
+export const QUERY_KEYS = [...QUERY_LANGUAGES, 'in']
 const QUESTION_KEYS = [...READER_KEYS, ...QUERY_KEYS, 'is']
-/** the keys that go with each kind of question, after the one that chooses it */
-const KEYS_OF = { sql: ['in', 'is'], redis: ['in', 'is'], command: ['is'] }
 const NUMBER: ConditionMetric = { name: 'is', unit: 'factor', usual: '==', isSigned: true }
 
 export interface CheckContext {
@@ -36,11 +35,11 @@ export function readQuestion(check: PlanMap, key: string, context: CheckContext)
   const [node, path] = [check.node(key), check.at(key)]
   const word = writtenText(node)
   if (word !== null && !/[\s/]/.test(word)) return namedRequest(check, key, word, context)
-  const kind = (['sql', 'redis', 'command'] as const).find((one) => valuesIn(source, node).has(one))
+  const kind = ([...QUERY_LANGUAGES, 'command'] as const).find((one) => valuesIn(source, node).has(one))
   const map = isMap(node)
     ? check.map(key, { known: [...QUESTION_KEYS, ...(key === 'finally' || kind === 'command' ? ['command'] : [])] })
     : null
-  const own = kind ? [kind, ...KEYS_OF[kind]] : READER_KEYS
+  const own = kind === 'command' ? [kind, 'is'] : kind ? [kind, 'in', 'is'] : READER_KEYS
   for (const other of map?.keys.filter((one) => !own.includes(one)) ?? [])
     source.error(map!.at(other), say.notBeside(other, kind ?? 'http'), null, map!.keyNode(other))
   if (kind === undefined) {
@@ -58,7 +57,7 @@ export function readQuestion(check: PlanMap, key: string, context: CheckContext)
 /** Returns null after reporting a problem. */
 export function readQuery(map: PlanMap, context: CheckContext): Query | null {
   const { source } = map
-  const language = map.has('redis') ? 'redis' : 'sql'
+  const language = QUERY_LANGUAGES.find((key) => map.has(key)) ?? 'sql'
   const text = readRequestText(map.at(language), map.node(language), context.reading.names)
   if (text.trim() === '' && !source.isBroken(map.path)) source.error(map.at(language), say.empty(language))
   if (context.services.length === 0) {

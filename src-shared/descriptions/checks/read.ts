@@ -8,6 +8,7 @@ import { nearestWord } from '../../yaml/nearest'
 import type { NamedRequest } from '../named/request'
 import { addressOf, type DeclaredCheck, hasOneValue, placeholdersIn, type Question } from './check'
 import { impliedChecks } from './implied'
+import { QUERY_LANGUAGES } from './kinds'
 import { type CheckContext, QUERY_KEYS, readQuery, readQuestion } from './questions'
 import { placeholderHead, isOfSetup, OWN_VALUES, valuesLeftBy } from './values'
 
@@ -53,7 +54,7 @@ function readCheck(map: PlanMap, name: string, context: CheckContext): DeclaredC
     return { ...common, kind: 'effect', each: each.name, asks, ...readLaterWork(map, asks, context) }
   }
   const once = map.map(kind, { known: [...CALL_KEYS, ...QUERY_KEYS] })
-  const [language] = ['sql', 'redis'].filter((key) => once.has(key))
+  const language = QUERY_LANGUAGES.find((key) => once.has(key))
   for (const other of once.keys.filter((key) => !(language ? [language, 'in'] : CALL_KEYS).includes(key)))
     source.error(once.at(other), say.notBeside(other, language ?? 'link'), null, once.keyNode(other))
   if (language === undefined) {

@@ -21,6 +21,7 @@ export const declaredChecks = {
     call: 'a route such as POST /charges, or the beginning of a statement',
     sql: 'a query for PostgreSQL or MySQL; its placeholders are passed as parameters',
     redis: 'a Redis command that only reads',
+    mongodb: 'a query as in MongoDB’s shell, such as db.orders.countDocuments({ state: "open" })',
     in: 'the service that has the data',
     command: 'a command that exits with 0 if the check holds, and with 1 if it is violated',
     is: 'the expected value: a number, a comparison such as ">= 1", a text, or null',

@@ -6,7 +6,7 @@ export const stores = {
   store: {
     notOurs: 'Faultline didn’t start this service, so it doesn’t read its data',
     otherKind: (product: string) => `Faultline can’t read the data of ${product}`,
-    unknownKind: 'Faultline doesn’t recognize this service as PostgreSQL, MySQL or Redis',
+    unknownKind: 'Faultline doesn’t recognize this service as PostgreSQL, MySQL, MongoDB or Redis',
     replicas: 'it has several replicas, and none of them is known to have all data',
     replica: 'it is a replica, which may lag behind its primary',
     noLeader: 'none of its nodes is the primary',
@@ -14,6 +14,8 @@ export const stores = {
     late: (ms: number) => `it didn’t answer within ${duration(ms)}`,
     failed: (reason: string) => `it could not be read: ${reason}`,
     refusedLogin: 'it has refused each account that its variables and its command name',
+    oldMongodb: (version: string) =>
+      `Faultline reads the data of MongoDB ${version} and later, and this server is older`,
     manyDatabases: (most: number) => `it has more than ${plural(most, 'database')}`,
     manyTables: (most: number) => `it has more than ${plural(most, 'table')}`,
     manyKeys: (most: number) => `it has more than ${plural(most, 'key')}`,
@@ -41,7 +43,8 @@ export const stores = {
     elsewhere: 'its SQLite database is not in the folder that Faultline gives it as ${dir}, so it is not read',
     tooLarge: (megabytes: number) => `its SQLite database has more than ${megabytes} MB`,
     busy: 'its SQLite database was being written during each attempt to copy it',
-    noQueries: 'statements run only in PostgreSQL, MySQL and Redis. For other data, use a request or a command',
+    noQueries:
+      'statements run only in PostgreSQL, MySQL, MongoDB and Redis. For other data, use a request or a command',
   },
   /** beside the statement of a check, in the question about trust */
   disclosed: (store: string) => `runs in the database ${store}`,
@@ -50,6 +53,12 @@ export const stores = {
     failed: (reason: string) => `the statement has failed: ${reason}`,
     notSelect: 'the statement of a check has to begin with SELECT, WITH or SHOW',
     writes: (command: string) => `${command} is not a command of Redis that only reads`,
+    notMongodb:
+      'a query of MongoDB has the form db.orders.find({ … }), with find, findOne, countDocuments, distinct or aggregate, and has only literal values',
+    onlyValues: 'a placeholder can stand only for a value, not for a name or within a /pattern/',
+    refusedOperator: (operator: string) => `a check can’t use ${operator}, which writes or runs JavaScript`,
+    severalDatabases: (collection: string, one: string) =>
+      `several databases have the collection ${collection}. Name one, as in db.getSiblingDB("${one}").${collection}`,
   },
   command: {
     late: (ms: number) => `the command didn’t end within ${duration(ms)}`,

@@ -21,6 +21,7 @@ export const declaredChecks: typeof en.declaredChecks = {
     call: '路由（例如 POST /charges）或语句的开头',
     sql: 'PostgreSQL 或 MySQL 查询；其中的占位符作为参数传递',
     redis: '只读的 Redis 命令',
+    mongodb: 'MongoDB shell 写法的查询，例如 db.orders.countDocuments({ state: "open" })',
     in: '保存数据的服务',
     command: '一条命令：检查通过时退出码为 0，违反时为 1',
     is: '期望的值：数字、">= 1" 这样的比较、文本或 null',

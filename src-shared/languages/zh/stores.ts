@@ -6,7 +6,7 @@ export const stores: typeof en.stores = {
   store: {
     notOurs: '该服务不是 Faultline 启动的，因此不读取它的数据',
     otherKind: (product) => `Faultline 无法读取 ${product} 的数据`,
-    unknownKind: 'Faultline 未能将该服务识别为 PostgreSQL、MySQL 或 Redis',
+    unknownKind: 'Faultline 未能将该服务识别为 PostgreSQL、MySQL、MongoDB 或 Redis',
     replicas: '它有多个副本，无法确定哪一个拥有全部数据',
     replica: '它是从库，数据可能落后于主库',
     noLeader: '它的节点中没有主节点',
@@ -14,6 +14,7 @@ export const stores: typeof en.stores = {
     late: (ms) => `它在 ${duration(ms)} 内没有响应`,
     failed: (reason) => `读取失败：${reason}`,
     refusedLogin: '它的环境变量和命令中给出的账号都被拒绝登录',
+    oldMongodb: (version) => `Faultline 只能读取 MongoDB ${version} 及更高版本的数据，该服务器的版本更旧`,
     manyDatabases: (most) => `它的数据库超过 ${most.toLocaleString('zh')} 个`,
     manyTables: (most) => `它的表超过 ${most.toLocaleString('zh')} 张`,
     manyKeys: (most) => `它的键超过 ${most.toLocaleString('zh')} 个`,
@@ -40,7 +41,7 @@ export const stores: typeof en.stores = {
     elsewhere: '它的 SQLite 数据库不在 Faultline 提供的 ${dir} 目录中，因此不读取',
     tooLarge: (megabytes) => `它的 SQLite 数据库超过 ${megabytes} MB`,
     busy: '每次复制时，它的 SQLite 数据库都正在被写入',
-    noQueries: '语句只能在 PostgreSQL、MySQL 和 Redis 中执行。其他数据请用请求或命令检查',
+    noQueries: '语句只能在 PostgreSQL、MySQL、MongoDB 和 Redis 中执行。其他数据请用请求或命令检查',
   },
   disclosed: (store) => `在数据库 ${store} 中执行`,
   query: {
@@ -48,6 +49,12 @@ export const stores: typeof en.stores = {
     failed: (reason) => `语句执行失败：${reason}`,
     notSelect: '检查中的语句必须以 SELECT、WITH 或 SHOW 开头',
     writes: (command) => `${command} 不是 Redis 的只读命令`,
+    notMongodb:
+      'MongoDB 查询的形式是 db.orders.find({ … })，可以使用 find、findOne、countDocuments、distinct 或 aggregate，其中只能有字面量',
+    onlyValues: '占位符只能代表值，不能用作名称，也不能写在 /pattern/ 中',
+    refusedOperator: (operator) => `检查不能使用 ${operator}，因为它会写入数据或执行 JavaScript`,
+    severalDatabases: (collection, one) =>
+      `多个数据库都有集合 ${collection}。请指定其中一个，例如 db.getSiblingDB("${one}").${collection}`,
   },
   command: {
     late: (ms) => `命令在 ${duration(ms)} 内没有结束`,

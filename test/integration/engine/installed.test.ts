@@ -25,11 +25,13 @@ services:
   pg: { use: postgresql }
   my: { use: mysql }
   kv: { use: valkey }
+  docs: { use: mongodb }
 requests: { view: { to: web, http: GET / } }
 checks:
   pg: { finally: { sql: select 7, in: pg, is: 7 } }
   my: { finally: { sql: select 7, in: my, is: 7 } }
   kv: { finally: { redis: DBSIZE, in: kv, is: 0 } }
+  docs: { finally: { mongodb: db.orders.countDocuments(), in: docs, is: 0 } }
 `
 
 const sandbox = new Sandbox()
@@ -123,13 +125,13 @@ describe(`under Node ${OLDEST_NODE}, the oldest that it accepts`, () => {
 
   it('the drivers of the databases and the maker of certificates work', { timeout: 120_000 }, async ({ skip }) => {
     try {
-      for (const part of ['postgresql', 'mysql', 'valkey']) programsOf(part)
+      for (const part of ['postgresql', 'mysql', 'valkey', 'mongodb']) programsOf(part)
     } catch {
-      skip('PostgreSQL, MySQL or Redis is not installed')
+      skip('PostgreSQL, MySQL, Redis or MongoDB is not installed')
     }
     const { stdout, code } = await oldest('system', 'try', sandbox.file('stores.yaml', STORES), '--trust', '--json')
     const checks = (JSON.parse(stdout).steps as TrialStep[]).filter(({ step }) => step === 'check')
-    expect([code, ...checks.map(({ answer }) => answer)], stdout).toEqual([0, 'ok', 'ok', 'ok'])
+    expect([code, ...checks.map(({ answer }) => answer)], stdout).toEqual([0, 'ok', 'ok', 'ok', 'ok'])
   })
 
   it('the simulator runs', async () => {

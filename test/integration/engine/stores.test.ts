@@ -1,5 +1,5 @@
 /** The protocol `data` on real servers: snapshots, the statements and commands of checks, and what can't be read. */
-import { writeFileSync } from 'node:fs'
+import { symlinkSync, writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import Database from 'better-sqlite3'
 import { Redis } from 'ioredis'
@@ -246,11 +246,14 @@ it('reads the primary of a cluster, and no service that the lab has not started'
   })
 })
 
-it('reads SQLite in the folder of a node, and only names the data that it leaves alone', TIME, async (context) => {
-  needs(context, 'mongodb')
+it('reads SQLite in the folder of a node, and only names the data that it leaves alone', TIME, async () => {
+  // A server is known by the name of its program.
+  symlinkSync(process.execPath, join(sandbox.dir, 'rabbitmq-server'))
+  const run = `"${join(sandbox.dir, 'rabbitmq-server')}" "${inRoot('test', 'services', 'stored.mjs')}"`
+  const broker = JSON.stringify({ run, speaks: 'tcp', env: { URL: 'sqlite::memory:' } })
   const stored = (path: string): string =>
     JSON.stringify({ run: `node "${inRoot('test', 'services', 'stored.mjs')}"`, env: { URL: `sqlite:${path}` } })
-  const text = describing(`own: ${stored('${dir}/app.db')}`, `users: ${stored('users.db')}`, 'db: { use: mongodb }')
+  const text = describing(`own: ${stored('${dir}/app.db')}`, `users: ${stored('users.db')}`, `db: ${broker}`)
   await withStores(sandbox.dir, text, async ({ cluster, data, changesOf }) => {
     const add = (node: string) => fetch(`http://127.0.0.1:${cluster.node(node).http}/tea`, { method: 'POST' })
     for (let times = 0; times < 3; times++)
@@ -262,7 +265,7 @@ it('reads SQLite in the folder of a node, and only names the data that it leaves
     other.close()
     expect(await changesOf(() => add('users'))).toEqual([])
     expect(await unseen(data)).toEqual([
-      'db null all: Faultline can’t read the data of MongoDB',
+      'db null all: Faultline can’t read the data of RabbitMQ',
       expect.stringMatching(/^users null all: its SQLite database is not in the folder/),
     ])
   })
