@@ -39,7 +39,7 @@ describe('the dry run of http-error', () => {
 describe('http-error is refused', () => {
   it.each(['web->db', 'db', 'payments->web', 'web'])('on %s, with the links that would do', (target) => {
     expect(errors(planOfShop(entry(`target: ${target}`)))).toEqual([
-      expect.stringMatching(/http-error acts on HTTP calls.*web->payments and payments->bank/),
+      expect.stringMatching(/http-error acts on HTTP and gRPC calls.*web->payments and payments->bank/),
     ])
   })
 
@@ -86,9 +86,15 @@ describe('the other faults on single calls', () => {
   })
 
   it.each([
-    ['lost-answer, as: 504, target: db', /^lost-answer with "as: 504" acts on HTTP calls, and db .* web->payments/],
-    ['lost-call, route: /a, target: web->db', /^lost-call with "route: \/a" acts on HTTP calls/],
-    ['lost-call, statement: COMMIT, target: bank', /"statement: COMMIT" acts on PostgreSQL, MySQL and Redis calls/],
+    [
+      'lost-answer, as: 504, target: db',
+      /^lost-answer with "as: 504" acts on HTTP and gRPC calls, and db .* web->payments/,
+    ],
+    ['lost-call, route: /a, target: web->db', /^lost-call with "route: \/a" acts on HTTP and gRPC calls/],
+    [
+      'lost-call, statement: COMMIT, target: bank',
+      /"statement: COMMIT" acts on PostgreSQL, MySQL, Redis, MongoDB and AMQP calls/,
+    ],
     ['database-error, error: read-only, target: payments', /^database-error acts on Postgre.* \| web->db$/],
     ['lost-answer, as: 504, statement: COMMIT, target: db', /cannot answer a statement \| reset$/],
     ['lost-call, as: 504, target: payments', /silence.*reset/],
