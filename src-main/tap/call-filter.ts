@@ -28,7 +28,7 @@ import type { Answer, Conversation, Outcome, RequestPosition, Protocol, Request 
 import { type Stream, Streams } from './streams'
 
 export interface CallContext {
-  record(call: FilteredCall): void
+  record(this: void, call: FilteredCall): void
   /** whether a fault may hit a call at this point now */
   mayHit(before: CallHook['before']): boolean
   hooks: Pick<ActiveHooks, 'offerRequest' | 'offerAnswer'>
@@ -42,6 +42,8 @@ export interface CallContext {
   messageSalt?(): string
   /** is the same for all connections to one replica, on whatever link; absent = this is the only one */
   service?: object
+  /** whether the service must not learn now that a caller has given up; absent = never */
+  hidesGiveUps?(): boolean
 }
 
 /** A caller that pipelines more requests than this is no longer followed. */
@@ -54,10 +56,10 @@ const HALF_CLOSE_WITHIN_MS = 10
  * How long a fault waits for the body of an answer that it has taken. The service can finish an ordinary answer in this
  * time, so its outcome is known, and the connection can carry another call. A stream may never end.
  */
-const DRAIN_WITHIN_MS = 200
+export const DRAIN_WITHIN_MS = 200
 
 /** shorter than any timeout for a single read, so that only a limit on the whole call ends a trickle */
-const TRICKLE_EVERY_MS = 40
+export const TRICKLE_EVERY_MS = 40
 
 /** A delay ends early if the service sends more pieces than this meanwhile. */
 const DELAYED_MAX = 1_000
@@ -151,7 +153,7 @@ export class CallFilter implements Filter {
         if (!this.main.isWithholding) this.actInTurn()
       } else if (!this.main.isWithholding) {
         this.unreadAs = reader.state === 'encrypted' ? 'tls' : 'other'
-        this.stopReading(!this.protocol.beginsMultiplexed?.(chunk.subarray(at)))
+        this.stopReading(true)
       }
     }
     // The calls that were sent together with a lost one are read first, so that they are recorded too.
@@ -441,7 +443,7 @@ export class CallFilter implements Filter {
     setTimeout(() => this.trickle(call, BLANK), TRICKLE_EVERY_MS)
   }
 
-  /** @param showsGiveUps false where data without an answer is normal: HTTP/2, WebSocket */
+  /** @param showsGiveUps false where data without an answer is normal, as with WebSocket */
   private stopReading(showsGiveUps: boolean): void {
     const owesAnswer = this.streams.clear().some(({ hit }) => hit !== null)
     this.requests.release()
@@ -457,11 +459,6 @@ export class CallFilter implements Filter {
   }
 
   private settle(call: OpenCall, ending: CallEnding): void {
-    if (call.isRecorded) return
-    call.isRecorded = true
-    const record = call.recordOf(this.protocol.name, ending)
-    if (record) this.context.record(record)
-    if (ending === 'given-up') call.hit?.givenUp()
-    call.hit?.carriedOut()
+    call.settle(this.protocol.name, ending, this.context.record)
   }
 }

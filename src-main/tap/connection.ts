@@ -130,6 +130,7 @@ export class TappedConnection {
   follow(): void {
     const { effects } = this.route
     if (this.dead) return
+    this.filter.follow?.()
     if (this.hiddenEnding && !this.route.hidesGiveUps) this.end('up', this.hiddenEnding)
     if (!this.route.hidesGiveUps) this.hiddenEnding = null
     if (stateUnder(effects) === 'refusing') {

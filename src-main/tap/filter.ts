@@ -25,6 +25,13 @@ export interface Filter {
   cut(): void
   /** Records the calls that still wait, because the run ends. */
   finish(): void
+  /** Is called when the state of its route has changed. */
+  follow?(): void
+  /**
+   * Resets the streams that a fault has left silent. Returns false if only a reset of the connection can end them.
+   * @param faults only those of these faults
+   */
+  resetSilentStreams?(faults?: readonly string[]): boolean
 }
 
 export interface FilterOutput {

@@ -47,6 +47,7 @@ export class OpenCall {
     if (request.transactionStep) call.transactionStep = request.transactionStep
     if (request.deadlineMs !== undefined) call.deadlineMs = request.deadlineMs
     if (request.isPushed) call.isPushed = true
+    if (request.isStreaming) call.isStreaming = true
     if (request.message) call.message = request.message
     const fault = this.hit?.id ?? this.delayedBy
     if (fault !== null) call.fault = fault
@@ -54,8 +55,18 @@ export class OpenCall {
     return call
   }
 
+  /** Records it, unless that has been done, and tells its fault. */
+  settle(protocol: ProtocolName, ending: CallEnding, record: (call: FilteredCall) => void): void {
+    if (this.isRecorded) return
+    this.isRecorded = true
+    const call = this.recordOf(protocol, ending)
+    if (call) record(call)
+    if (ending === 'given-up') this.hit?.givenUp()
+    this.hit?.carriedOut()
+  }
+
   /** Returns its record; null for a login that has not failed. */
-  recordOf(protocol: ProtocolName, ending: CallEnding): FilteredCall | null {
+  private recordOf(protocol: ProtocolName, ending: CallEnding): FilteredCall | null {
     const { atNs, request, outcome, lostAnswer } = this
     if (request.isLogin && (ending === 'open' || (ending === 'answered' && outcome.error === undefined))) return null
     const call = this.describe(protocol) as FilteredCall

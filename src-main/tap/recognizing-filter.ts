@@ -1,5 +1,5 @@
 /**
- * Finds out from the first bytes of a connection what it carries, and hands it to a `CallFilter` if the tap can read that.
+ * Finds out from the first bytes of a connection what it carries, and hands it to the filter that can read that.
  * No byte waits for this. If the first bytes are too few to tell, they pass, and the reader gets a copy of them later.
  *
  * A caller of a database also waits where no call is open: for a greeting, or for a statement to be prepared. These waits
@@ -12,6 +12,9 @@ import { type CallContext, CallFilter } from './call-filter'
 import { Exchanges } from './exchanges'
 import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
 import { JoinedOutput } from './joined-output'
+import { MultiplexedFilter } from './multiplexed-filter'
+import type { Expected } from './protocols'
+import type { MultiplexedProtocol } from './protocols/multiplexed'
 import type { Protocol } from './protocols/protocol'
 import { type AnyProtocol, isTwoWay } from './protocols/two-way'
 import { TwoWayFilter } from './two-way-filter'
@@ -25,16 +28,9 @@ const SWITCHING_PROTOCOLS = 101
 const ignore = (): void => undefined
 const NOWHERE: FilterOutput = { toService: ignore, toCaller: ignore, answer: ignore, cut: ignore }
 
-export interface Expected {
-  /** the protocols that the connection may have. A single one is taken for granted, unless TLS begins */
-  protocols: readonly AnyProtocol[]
-  /** the connection begins with a line that is not the caller's */
-  hasFirstLine?: boolean
-}
-
 export class RecognizingFilter implements Filter {
   private calls: Filter | null = null
-  private protocol: AnyProtocol | null = null
+  private protocol: AnyProtocol | MultiplexedProtocol | null = null
   private readonly output: JoinedOutput
   /** sees all data, but passes none on */
   private readonly bytes: ByteFilter
@@ -134,6 +130,14 @@ export class RecognizingFilter implements Filter {
     this.calls?.finish()
   }
 
+  follow(): void {
+    this.calls?.follow?.()
+  }
+
+  resetSilentStreams(faults?: readonly string[]): boolean {
+    return !this.unreadAs && this.calls?.resetSilentStreams?.(faults) === true
+  }
+
   /** What records the waits outside of calls; null = there are none, as with HTTP. */
   private get waits(): ByteFilter | null {
     return this.protocol?.traits.sendsOnlyCalls || this.protocol?.waitsOnlyInCalls ? null : this.bytes
@@ -147,31 +151,34 @@ export class RecognizingFilter implements Filter {
   }
 
   private recognize(sender: Protocol['opener'], chunk: Buffer): void {
-    const { protocols } = this.expected
+    const { protocols, multiplexed } = this.expected
     const { start } = this
     this.start = null
     if (start === null && sender === 'caller' && chunk[0] === TLS_HANDSHAKE) return void (this.unreadAs = 'tls')
-    if (protocols.length === 1) return void this.read(protocols[0]!)
-    if (start !== null && start.opener !== sender) return void (this.unreadAs = 'other')
-
+    const granted = protocols.length === 1 ? protocols[0] : undefined
+    const isContinued = start === null || start.opener === sender
     const bytes = start === null ? chunk : Buffer.concat([start.bytes, chunk])
-    const verdicts = protocols.map((protocol) => protocol.opener === sender && protocol.recognizes(bytes))
-    const found = protocols[verdicts.indexOf(true)]
+    const candidates = granted || !isContinued ? [] : protocols.filter(({ opener }) => opener === sender)
+    const verdicts = candidates.map((protocol) => protocol.recognizes(bytes))
+    const isMultiplexed = multiplexed !== undefined && isContinued && multiplexed.recognizes(bytes, sender)
+    const mayTellLater = [isMultiplexed, ...verdicts].includes(null) && bytes.length < START_BYTES_MAX
+    const found = isMultiplexed ? multiplexed : (candidates[verdicts.indexOf(true)] ?? (mayTellLater ? null : granted))
     if (found) {
       const calls = this.read(found)
       this.isCatchingUp = true
-      if (start) calls[sender === 'caller' ? 'fromCaller' : 'toCaller'](start.bytes)
+      if (start) calls[start.opener === 'caller' ? 'fromCaller' : 'toCaller'](start.bytes)
       this.isCatchingUp = false
-    } else if (verdicts.includes(null) && bytes.length < START_BYTES_MAX) this.start = { opener: sender, bytes }
+    } else if (mayTellLater) this.start = { opener: sender, bytes }
     else this.unreadAs = 'other'
   }
 
-  private read(protocol: AnyProtocol): Filter {
+  private read(protocol: AnyProtocol | MultiplexedProtocol): Filter {
     const { output, context } = this
     this.protocol = protocol
     // On a link that is declared as HTTP, `CallFilter` knows which other protocols show a wait.
     const leave = (reason: UnreadReason): void => {
-      if (!protocol.traits.sendsOnlyCalls || this.expected.protocols.length > 1) this.unreadAs = reason
+      if ('openSession' in protocol || !protocol.traits.sendsOnlyCalls || this.expected.protocols.length > 1)
+        this.unreadAs = reason
     }
     const isStatementInLine = ({ request, stream }: FilteredCall): boolean =>
       protocol.traits.namedBy === 'statement' && request !== undefined && stream === undefined
@@ -179,8 +186,10 @@ export class RecognizingFilter implements Filter {
       this.bytes.toCaller(chunk)
       if (!this.isCatchingUp) send()
     }
-    const filterOf = (...both: [FilterOutput, CallContext]): Filter =>
-      isTwoWay(protocol) ? new TwoWayFilter(protocol, ...both) : new CallFilter(protocol, ...both)
+    const filterOf = (...both: [FilterOutput, CallContext]): Filter => {
+      if ('openSession' in protocol) return new MultiplexedFilter(protocol, ...both)
+      return isTwoWay(protocol) ? new TwoWayFilter(protocol, ...both) : new CallFilter(protocol, ...both)
+    }
     return (this.calls = filterOf(
       {
         toService: (chunk) => this.isCatchingUp || output.toService(chunk),

@@ -22,7 +22,7 @@ import {
   type Way,
 } from './messages'
 import { answerProbes } from './probe-responder'
-import { protocols } from './protocols'
+import { expectedOf } from './protocols'
 import { http1 } from './protocols/http1'
 import { RecognizingFilter } from './recognizing-filter'
 import type { WatchedPort } from './target'
@@ -115,11 +115,11 @@ export class Route implements RouteState {
     return this.hooks.tallyOf(id)
   }
 
-  /** Resets the connections that a fault on a call has left silent. @param ids only those on which these faults hold a call */
+  /** Resets the connections or streams that a fault on a call has left silent. @param ids only those on which these faults hold a call */
   endSilences(ids?: readonly string[]): void {
     for (const connection of this.connections) {
       const { filter } = connection
-      if (!filter.hasSilence) continue
+      if (!filter.hasSilence || filter.resetSilentStreams?.(ids)) continue
       const faults = [filter.silencedBy, ...filter.waiting().map(({ fault }) => fault)]
       if (!ids || ids.some((id) => faults.includes(id))) connection.cut('silence', 'reset')
     }
@@ -192,13 +192,14 @@ export class Route implements RouteState {
       salt: recording.salt,
       messageSalt: recording.messageSalt,
       service: target,
+      hidesGiveUps: () => this.hidesGiveUps,
       unread: (reason) => {
         this.counts.unread++
         recording.unread(reason)
       },
     }
-    const protocol = protocols.find(({ name }) => name === speaks)
-    const expected = { protocols: protocol ? [protocol] : protocols, hasFirstLine: speaks === 'routed' }
+    const expected = speaks === 'routed' ? { ...expectedOf(null), hasFirstLine: true } : expectedOf(speaks)
+    const protocol = expected.protocols.length === 1 ? expected.protocols[0] : undefined
     const connection: TappedConnection = this.open(
       caller,
       {

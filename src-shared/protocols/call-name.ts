@@ -1,4 +1,5 @@
 /** Gives the calls of different requests the same name, although their paths or keys contain different ids. */
+import { GRPC_METHOD } from './grpc'
 
 /** Segments with a digit that are part of an API: versions, and a few well-known words. */
 const FIXED = /^(?:v\d(?:\.\d+)?(?:(?:alpha|beta)\d*)?|oauth[12]|2fa|s3|ec2|i18n|k8s)$/i
@@ -15,7 +16,7 @@ const NO_WORDS: ReadonlySet<string> = new Set()
 
 /**
  * Returns the name of a recorded call without ids: `GET /orders/7/items` becomes `GET /orders/{id}/items`. The name of
- * an SQL statement has no values, and stays as it is. So does a name that this function has returned.
+ * an SQL statement or a gRPC call has no values, and stays as it is. So does a name that this function has returned.
  *
  * @param words ids that look like any other word, in lower case: with `alice`, `GET /users/alice` becomes
  *   `GET /users/{id}`, and `GET user:alice` becomes `GET user:*`. The first segment is never taken for one of them
@@ -23,6 +24,7 @@ const NO_WORDS: ReadonlySet<string> = new Set()
 export function callName(request: string, words = NO_WORDS): string {
   const [, method, path, operations = ''] = HTTP_CALL.exec(request) ?? []
   if (path === undefined) return words.size > 0 && REDIS_CALL.test(request) ? withoutWords(request, words) : request
+  if (method === GRPC_METHOD) return request
   const named = (segment: string, at: number): string =>
     looksLikeId(segment) || (at > 1 && words.has(segment.toLowerCase())) ? '{id}' : segment
   return `${method} ${path.replace(/[^/]+/g, named)}${operations}`

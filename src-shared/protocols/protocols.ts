@@ -35,6 +35,8 @@ export interface ProtocolTraits {
   namedBy: 'route' | 'statement' | null
   /** Each answer has a `status` as in HTTP, and a fault can make one up. Otherwise an error has a code in `error`. */
   hasStatuses: boolean
+  /** Its statuses are the codes of gRPC, so people know them by name: `UNAVAILABLE`, not 503. */
+  namesStatuses: boolean
   /** A caller sends nothing but calls. With a database, it also logs in, prepares statements and says goodbye. */
   sendsOnlyCalls: boolean
   /** Each call can say how long its caller will wait. One that doesn't has no deadline. */
@@ -70,6 +72,7 @@ const UNREAD: ProtocolTraits = {
   callsApplication: false,
   namedBy: null,
   hasStatuses: false,
+  namesStatuses: false,
   sendsOnlyCalls: false,
   statesDeadlines: false,
   pingsBesideCalls: false,
@@ -116,6 +119,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     callsApplication: true,
     namedBy: 'route',
     hasStatuses: true,
+    namesStatuses: true,
     sendsOnlyCalls: true,
   },
   postgresql: {

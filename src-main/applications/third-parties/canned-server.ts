@@ -10,7 +10,7 @@ import { namesIn } from '@shared/descriptions/texts/names'
 import { Secrets } from '@shared/descriptions/texts/secrets'
 import { contentTypeOf, fixedValues } from '../../load/named/requests'
 import { bodyTemplate, headerTemplate, type TemplateValue, type TemplateValues } from '../../load/named/template'
-import { pathOf } from '../../tap/protocols/http1'
+import { pathOf } from '../../tap/protocols/http-calls'
 import type { CannedConfig } from './canned'
 
 const COUNTER_FILE = 'counter'

@@ -24,8 +24,6 @@ export interface Protocol<R extends Request = Request> {
   open(listener: CallListener<R>): Conversation<R>
   /** the start of an answer that announces about a megabyte, which may consist of blanks; absent = none can trickle */
   endlessAnswer?: Buffer
-  /** Whether bytes that can't be read begin a protocol in which data without an answer is normal. */
-  beginsMultiplexed?(bytes: Buffer): boolean
 }
 
 export interface Conversation<R extends Request = Request> {
@@ -139,6 +137,8 @@ export interface Request {
   keyHash?: string
   /** how long the caller says that it will wait */
   deadlineMs?: number
+  /** is set as soon as the call turns out to be a stream of messages */
+  isStreaming?: boolean
   /** is set when the request is complete */
   message?: MessageFacts
   /** is set when the request is complete */

@@ -81,7 +81,7 @@ const ALL_KEYS = [...new Set([...KINDS, ...Object.values(KEYS).flat()])]
 export const speaksField = choice<Speaks>({
   help: say.help.speaks,
   options: SPEAKS,
-  synonyms: { grpc: 'tcp', postgres: 'postgresql', mariadb: 'mysql', valkey: 'redis' },
+  synonyms: { postgres: 'postgresql', mariadb: 'mysql', valkey: 'redis' },
 })
 
 const fields = {

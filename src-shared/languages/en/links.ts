@@ -4,7 +4,8 @@ import { listed, plural } from './grammar'
 export const links = {
   calls: {
     share: 'probability for each call',
-    route: 'only calls of this path, such as /charges, GET /orders/* or POST /graphql Gene; default: all',
+    route:
+      'only calls of this path, such as /charges, GET /orders/*, POST /graphql Gene or /shop.Cart/Add; default: all',
     statement: 'only statements that begin like this, such as COMMIT or INSERT INTO orders; default: all',
     first: 'only the first calls that fit, counted over all replicas of a link',
     nth: 'only one of the calls that fit: 2 is the second, counted over all replicas of a link',
@@ -26,15 +27,23 @@ export const links = {
   httpError: {
     help: 'answers calls between services with an HTTP error',
     everyday: ['a dependency returns errors', 'too many requests', 'service unavailable'],
-    caution: 'The called service never gets these calls. Only for HTTP/1.x without TLS',
+    caution:
+      'The called service never gets these calls. A gRPC call gets the matching code. Not for connections with TLS',
     status: 'status of the answer, such as 500, 503 or 429',
     retryAfter: 'value of the header Retry-After, in whole seconds; default: no such header',
     wholeSeconds: 'Retry-After counts whole seconds',
   },
+  grpcError: {
+    help: 'answers gRPC calls between services with an error code',
+    everyday: ['a gRPC method fails', 'a gRPC server is unavailable'],
+    caution: 'The called service never gets these calls. Not for connections with TLS',
+    code: 'name of the code, such as UNAVAILABLE, INTERNAL or RESOURCE_EXHAUSTED',
+  },
   lostCall: {
     help: 'loses calls between services before they arrive',
     everyday: ['a request gets lost', 'a statement never reaches the database'],
-    caution: 'Later calls on the same connection are lost too. A silent connection stays silent after the fault',
+    caution:
+      'Later calls on the same connection are lost too, except in HTTP/2. A silent connection stays silent after the fault',
     as: 'what the caller gets',
     evidence: (link: string, hit: number, matched: number) => `${link}: ${hit} of ${plural(matched, 'call')} lost`,
     sizeName: 'calls lost',
@@ -42,7 +51,7 @@ export const links = {
   lostAnswer: {
     help: 'lets calls between services arrive and act, and loses their answers',
     everyday: ['the confirmation never arrives', 'a retry charges twice', 'a commit with an unknown outcome'],
-    caution: 'A silent connection stays silent after the fault. 504 and 200 are only for HTTP',
+    caution: 'A silent connection stays silent after the fault. 504 and 200 are only for HTTP and gRPC',
     onlyHttp: (status: string) => `${status} is a status of HTTP, so it cannot answer a statement`,
     as: 'what the caller gets; a status comes with an error message as its body',
     evidence: (link: string, hit: number, matched: number) => `${link}: ${hit} of ${plural(matched, 'answer')} lost`,
@@ -93,7 +102,7 @@ export const links = {
     sizeName: 'messages requeued',
   },
   effects: {
-    answered: (link: string, injected: number, matched: number, status: number) =>
+    answered: (link: string, injected: number, matched: number, status: number | string) =>
       `${link}: ${injected} of ${plural(matched, 'call')} answered with ${status}`,
     noMoreErrors: (names: readonly string[]) => `${names.join(', ')}: calls are passed on again`,
     roundTrip: (link: string, ms: number) => `${link}: round trip of ${ms.toFixed(1)} ms`,
@@ -121,7 +130,7 @@ export const links = {
     noAnswer: (names: readonly string[], pattern: string | null) =>
       `Not exercised: no call${pattern === null ? '' : ` that matches ${pattern}`} on ${listed(names)} was answered in time while the fault was in force`,
     unreadable: (names: readonly string[]) =>
-      `Not exercised: ${listed(names)} carried TLS, HTTP/2 or another protocol, in which Faultline cannot see single calls`,
+      `Not exercised: ${listed(names)} carried TLS or another protocol, in which Faultline cannot see single calls`,
   },
   fixedPorts: {
     taken: (port: number, link: string) => `Port ${port} for the link ${link} is in use by another program.`,

@@ -66,6 +66,7 @@ export const toldFaults = {
     limit: (at, ms, { bytes }) => `Each connection ${at} was closed after ${bytes}${lasting(ms)}.`,
     unresolvable: (at, ms) => `The names that lead to ${at} did not resolve${lasting(ms)}.`,
     'http-error': (at, ms, values) => `The lab answered ${calls(values)} ${at} with ${values.status}${lasting(ms)}.`,
+    'grpc-error': (at, ms, values) => `The lab answered ${calls(values)} ${at} with ${values.code}${lasting(ms)}.`,
     'lost-call': (at, ms, values) => `The network lost ${calls(values)} ${at}${lasting(ms)}.`,
     'lost-answer': (at, ms, values) => `The answers to ${calls(values)} ${at} were lost${lasting(ms)}.`,
     'stalled-answer': (at, ms, values) => `The answers to ${calls(values)} ${at} stalled halfway${lasting(ms)}.`,

@@ -5,7 +5,7 @@ import { listed } from './grammar'
 export const links: typeof en.links = {
   calls: {
     share: '每次调用受影响的概率',
-    route: '只影响这个路径的调用，如 /charges、GET /orders/* 或 POST /graphql Gene；默认影响全部调用',
+    route: '只影响这个路径的调用，如 /charges、GET /orders/*、POST /graphql Gene 或 /shop.Cart/Add；默认影响全部调用',
     statement: '只影响以此开头的语句，如 COMMIT 或 INSERT INTO orders；默认影响全部语句',
     first: '只影响符合条件的前几次调用，按链路的所有副本合并计数',
     nth: '只影响符合条件的某一次调用：2 表示第二次，按链路的所有副本合并计数',
@@ -19,15 +19,21 @@ export const links: typeof en.links = {
   httpError: {
     help: '用 HTTP 错误响应服务之间的调用',
     everyday: ['依赖返回错误', '请求过多', '服务不可用'],
-    caution: '被调用的服务不会收到这些调用。仅适用于未加密的 HTTP/1.x',
+    caution: '被调用的服务不会收到这些调用。gRPC 调用会收到对应的错误码。不适用于 TLS 连接',
     status: '响应的状态码，如 500、503 或 429',
     retryAfter: 'Retry-After 响应头的值，须为整秒；默认不带这个响应头',
     wholeSeconds: 'Retry-After 只能是整秒',
   },
+  grpcError: {
+    help: '用错误码响应服务之间的 gRPC 调用',
+    everyday: ['gRPC 方法失败', 'gRPC 服务不可用'],
+    caution: '被调用的服务不会收到这些调用。不适用于 TLS 连接',
+    code: '错误码的名称，如 UNAVAILABLE、INTERNAL 或 RESOURCE_EXHAUSTED',
+  },
   lostCall: {
     help: '让服务之间的调用在到达之前丢失',
     everyday: ['请求丢失', '语句没有到达数据库'],
-    caution: '同一连接上的后续调用也会丢失。已静默的连接在故障结束后仍保持静默',
+    caution: '同一连接上的后续调用也会丢失（HTTP/2 除外）。已静默的连接在故障结束后仍保持静默',
     as: '调用方看到的现象',
     evidence: (link, hit, matched) => `${link}：${matched} 次调用中有 ${hit} 次丢失`,
     sizeName: '丢失的调用',
@@ -35,7 +41,7 @@ export const links: typeof en.links = {
   lostAnswer: {
     help: '让服务之间的调用到达并生效，但丢弃其响应',
     everyday: ['确认始终没有到达', '重试导致重复扣款', '提交结果未知'],
-    caution: '已静默的连接在故障结束后仍保持静默。504 和 200 仅适用于 HTTP',
+    caution: '已静默的连接在故障结束后仍保持静默。504 和 200 仅适用于 HTTP 和 gRPC',
     onlyHttp: (status) => `${status} 是 HTTP 状态码，不能用来响应语句`,
     as: '调用方看到的现象；若为状态码，响应体是一条错误消息',
     evidence: (link, hit, matched) => `${link}：${matched} 个响应中有 ${hit} 个丢失`,
@@ -100,8 +106,7 @@ export const links: typeof en.links = {
     noneMatched: (calls) => `故障未被触发：${calls} 次调用都不符合故障的条件`,
     noAnswer: (names, pattern) =>
       `故障未被触发：故障期间 ${listed(names)} 上没有${pattern === null ? '' : `匹配 ${pattern} 的`}调用及时得到响应`,
-    unreadable: (names) =>
-      `故障未被触发：${listed(names)} 传输的是 TLS、HTTP/2 或其他协议，Faultline 看不到其中的单次调用`,
+    unreadable: (names) => `故障未被触发：${listed(names)} 传输的是 TLS 或其他协议，Faultline 看不到其中的单次调用`,
   },
   fixedPorts: {
     taken: (port, link) => `链路 ${link} 的端口 ${port} 已被其他程序占用。`,

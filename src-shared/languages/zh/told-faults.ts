@@ -53,6 +53,7 @@ export const toldFaults: typeof en.toldFaults = {
     limit: (at, ms, { bytes }) => `${at}每个连接在传输 ${bytes} 后被关闭${lasting(ms)}。`,
     unresolvable: (at, ms) => `指向 ${at} 的域名无法解析${lasting(ms)}。`,
     'http-error': (at, ms, values) => `${at}${calls(values)}返回 ${values.status}${lasting(ms)}。`,
+    'grpc-error': (at, ms, values) => `${at}${calls(values)}返回 ${values.code}${lasting(ms)}。`,
     'lost-call': (at, ms, values) => `${at}${calls(values)}在途中丢失${lasting(ms)}。`,
     'lost-answer': (at, ms, values) => `${at}${calls(values)}丢失了响应${lasting(ms)}。`,
     'stalled-answer': (at, ms, values) => `${at}${calls(values)}响应到一半就停住${lasting(ms)}。`,

@@ -13,6 +13,7 @@ import {
   type Speaks,
   traitsOf,
 } from '../../protocols/protocols'
+import type { GrpcCode } from '../../protocols/grpc'
 import type { FaultValues } from '../plan'
 import { type Fields, integer, optional, percentage } from '../../yaml/field'
 import { routeParameter } from '../../protocols/route'
@@ -47,7 +48,7 @@ export interface OfferedCall {
 export type CallAction =
   /** an error that the tap makes up */
   | ({ kind: 'error' } & CallError)
-  /** the connection is reset */
+  /** the connection is reset, or only the call's stream if it can end alone */
   | { kind: 'reset' }
   /** the connection is closed */
   | { kind: 'close' }
@@ -64,6 +65,8 @@ export type CallError = HttpError | { database: DatabaseError } | { broker: Brok
 
 export interface HttpError {
   status: number
+  /** only a gRPC call can get this error; absent = such a call gets the code that the status stands for */
+  code?: GrpcCode
   /** after how long the caller may try again; absent = the answer doesn't say */
   retryAfterMs?: number | null
 }
@@ -111,9 +114,15 @@ export function namingOf(values: FaultValues): ProtocolTraits['namedBy'] {
 export const defaultsOf = ({ parameters }: { parameters: Fields }): FaultValues =>
   Object.fromEntries(Object.entries(parameters).map(([name, { initial }]) => [name, initial])) as FaultValues
 
-/** Whether the calls to a service can be of one of these protocols. Only a run shows which database `tcp` stands for. */
-export const maySpeak = (speaks: Speaks, protocols: readonly ProtocolName[]): boolean =>
-  speaks === 'tcp' ? protocols.some((protocol) => !traitsOf(protocol).callsApplication) : protocols.includes(speaks)
+/**
+ * Whether the calls to a service can be of one of these protocols. Only a run shows which database `tcp` stands for, and
+ * whether an application gets gRPC, plain HTTP, or both.
+ */
+export function maySpeak(speaks: Speaks, protocols: readonly ProtocolName[]): boolean {
+  const { callsApplication } = traitsOf(speaks)
+  if (speaks !== 'tcp' && !callsApplication) return protocols.includes(speaks)
+  return protocols.some((protocol) => traitsOf(protocol).callsApplication === callsApplication)
+}
 
 /** Tells the tap to use the hook of a fault. */
 export interface HookSetting {

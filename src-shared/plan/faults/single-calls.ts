@@ -1,5 +1,6 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
+import { GRPC_CODES, statusOfCode } from '../../protocols/grpc'
 import { BROKER_ERRORS, DATABASE_ERRORS } from '../../protocols/protocols'
 import { choice, duration, integer, optional } from '../../yaml/field'
 import type { Call, DrawnTarget } from '../schedule'
@@ -18,7 +19,7 @@ import { type Conflict, type FaultCalls, faultsWith, type FaultContext } from '.
 import { peerProxy } from './proxy-calls'
 
 const { httpError, lostCall, lostAnswer, stalledAnswer, cutAnswer, databaseError, effects } = message.links
-const { brokerError, redelivery } = message.links
+const { grpcError, brokerError, redelivery } = message.links
 const { share, route, statement, first, nth } = selectors
 
 const LOSSES = {
@@ -28,6 +29,17 @@ const LOSSES = {
   '200': { kind: 'error', status: 200 },
 } satisfies Record<string, CallAction>
 const SYNONYMS = { timeout: 'silence', hang: 'silence', drop: 'silence', rst: 'reset', close: 'reset' } as const
+
+const GRPC_ERRORS = GRPC_CODES.filter((code) => code !== 'OK')
+/** Clients print a code in lower case, or as its number. */
+const GRPC_SYNONYMS = Object.fromEntries(
+  GRPC_ERRORS.flatMap((code) =>
+    [code, code.replaceAll('_', ''), code.replaceAll('_', '-'), GRPC_CODES.indexOf(code)].map((word) => [
+      String(word).toLowerCase(),
+      code,
+    ]),
+  ),
+)
 
 const isStatus = (loss: keyof typeof LOSSES): boolean => LOSSES[loss].kind === 'error'
 
@@ -70,6 +82,30 @@ export const singleCallFaults = {
       act: ({ status, retryAfter }) => ({ kind: 'error', status, retryAfterMs: retryAfter }),
       worksIn: ({ hasStatuses }) => hasStatuses,
       evidence: (link, hit, matched, { status }) => effects.answered(link, hit, matched, status),
+      sizeName: effects.errorShare,
+    },
+  }),
+
+  'grpc-error': callFault({
+    help: grpcError.help,
+    everyday: grpcError.everyday,
+    caution: grpcError.caution,
+    cause: 'error-answers',
+    needs: ['http-links'],
+    alsoCalled: ['grpc-status', 'grpc-abort', 'deadline-exceeded', 'resource-exhausted'],
+    parameters: {
+      code: choice({ help: grpcError.code, initial: 'UNAVAILABLE', options: GRPC_ERRORS, synonyms: GRPC_SYNONYMS }),
+      share,
+      route,
+      first,
+      nth,
+    },
+    calls: hookCalls,
+    hook: {
+      before: 'request',
+      act: ({ code }) => ({ kind: 'error', status: statusOfCode(code), code }),
+      worksIn: ({ namesStatuses }) => namesStatuses,
+      evidence: (link, hit, matched, { code }) => effects.answered(link, hit, matched, code),
       sizeName: effects.errorShare,
     },
   }),

@@ -44,6 +44,8 @@ export interface CallFacts {
   isPushed?: true
   /** how long the caller has said that it will wait, as `grpc-timeout` does */
   deadlineMs?: number
+  /** A side has sent several messages, or has kept its stream open. So its duration says nothing about the service. */
+  isStreaming?: true
   /** the message that it publishes or delivers */
   message?: MessageFacts
 }
@@ -85,7 +87,7 @@ export interface LinkCall extends CallAnswer, Partial<CallFacts> {
   isChanging?: true
   /** a hash of its idempotency key, so that equal keys can be told from different ones */
   keyHash?: string
-  /** only of a changing HTTP call, in the attempts of a run that goes call by call */
+  /** only of a changing HTTP call or a gRPC call, in the attempts of a run that goes call by call */
   fingerprints?: Fingerprints
   /** a login that has failed. Other logins are not recorded, and none counts as a call of a request */
   isLogin?: true
@@ -103,7 +105,7 @@ export interface LinkCall extends CallAnswer, Partial<CallFacts> {
 export interface CallAnswer {
   /** only in a protocol that `hasStatuses`. gRPC: the HTTP status that its code stands for */
   status?: number
-  /** the code of an error, such as `40P01`, `SKIPPED` or `UNAVAILABLE`. HTTP: an error of GraphQL or JSON-RPC */
+  /** the code of an error, such as `40P01`, `SKIPPED` or `UNAVAILABLE`. HTTP: an error of GraphQL or JSON-RPC. If the service has cut a call of HTTP/2: `GOAWAY`, or the code of its `RST_STREAM` */
   error?: string
   /** the statement has found or changed nothing: no rows, or a nil */
   isEmpty?: true

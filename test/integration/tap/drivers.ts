@@ -31,7 +31,7 @@ export type Order = (...fields: (string | number)[]) => Promise<string>
 export const sourceOf = (file: string): string => inRoot('test/services/drivers', file)
 export const libsOf = (language: Language): string => join(driversFolder(language), 'libs')
 
-const COMMANDS: Record<Language, string[]> = {
+export const COMMANDS: Record<Language, string[]> = {
   node: [process.execPath, sourceOf('drivers.mjs')],
   python: ['env', `PYTHONPATH=${libsOf('python')}`, 'python3', sourceOf('drivers.py')],
   java: ['java', '-XX:TieredStopAtLevel=1', '-cp', join(libsOf('java'), '*'), sourceOf('Drivers.java')],

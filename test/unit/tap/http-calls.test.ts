@@ -253,18 +253,14 @@ describe('error answers', () => {
     await reads(/503[^]*Connection: close/)
   })
 
-  it('leave HTTP/2 alone, and count it as unread', async () => {
+  it('hit a call of HTTP/2 on the same port too', async () => {
     const server = createHttp2Server((_, response) => response.end('fine'))
-    const { port, order, counts, calls } = await tapped([(await served(server)).port], 'http')
+    const { port, order, counts, recorded } = await tapped([(await served(server)).port], 'http')
     await order(httpError({}))
     const session = connectHttp2(`http://127.0.0.1:${port}`)
-    expect(await text(session.request({ ':path': '/' }))).toBe('fine')
+    expect(await text(session.request({ ':path': '/' }))).toContain('Service Unavailable')
     session.destroy()
-    await order({ type: 'finish' })
-    expect(counts['web-pay1']).toMatchObject({
-      hooks: { down: { matched: 0 } },
-      unread: expect.toSatisfy((n) => n > 0),
-    })
-    expect(calls).toEqual([])
+    expect(await recorded(1)).toEqual(['injected GET / 503'])
+    expect(counts['web-pay1']).toMatchObject({ hooks: { down: { matched: 1 } }, unread: 0 })
   })
 })
