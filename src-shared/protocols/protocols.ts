@@ -46,8 +46,8 @@ export interface ProtocolTraits {
   /** A client may hold a call back until it has a connection, as with `wait-for-ready` or server selection. */
   waitsForServer: boolean
   hasTransactions: boolean
-  /** what the store keeps its data in. A collection counts as a table */
-  dataIn: 'tables' | 'keys' | 'queues' | null
+  /** what the store keeps its data in */
+  dataIn: 'tables' | 'documents' | 'keys' | 'queues' | null
   /** The called service begins calls too, as a broker does with its deliveries. */
   pushes: boolean
   /** the fault that makes the errors of a protocol without statuses, and the values of its parameter `error` */
@@ -159,7 +159,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     waitsForServer: true,
     namedBy: 'statement',
     hasTransactions: true,
-    dataIn: 'tables',
+    dataIn: 'documents',
     errors: DATABASE_ERRORS,
     // A conflict fails only a write in a transaction, and drivers hide the first `shutdown` by a retry of their own.
     transientError: 'timeout',

@@ -121,7 +121,7 @@ function armedFault(wanted: FaultOnCall, index: number, { names, background }: S
     call: names.inTap(call),
     words: [...names.words],
     nth,
-    ...(refuses ? { fault: 'database-error' } : loss),
+    ...(refuses ? { fault: 'broker-error', values: { error: 'nack' } } : loss),
     isPoll: takes === 'answer' && background.calls.get(nameKey(wanted))?.isPoll === true,
   }
 }

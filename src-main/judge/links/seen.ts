@@ -30,7 +30,7 @@ export interface SeenLink {
   callsMs: Float64Array
   /** the same for each statement, by its name; empty for routes */
   statementsMs: Map<string, Float64Array>
-  /** the same for the calls that ask for a change, and for those of them that the called service has carried out */
+  /** the same for the calls that may ask for a change, and for those of them that the called service has carried out */
   changesMs: Float64Array
   deliveredMs: Float64Array
   /** when each call that failed counts (see `countedAt`); ascending */
@@ -91,7 +91,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     const { atMs, tookMs, ending, request, error, protocol, kind } = call
     own.pushes.addCall(call, atMs)
     if (protocol) own.protocols.add(protocol)
-    if (call.isChanging && !own.clocks.has(request!)) {
+    if ((call.isChanging || kind === 'opaque') && !own.clocks.has(request!)) {
       own.changes.push(atMs)
       if (wasDelivered(call)) own.delivered.push(atMs)
     }
