@@ -4,7 +4,16 @@ import type { SeenAnswer } from '@shared/run/records/attempt'
 import type { Reaction, UserOutcome } from '@shared/timeouts/timeouts'
 import { isFailure } from '@shared/vocabulary/timeouts'
 import type { Answered } from './survey'
-import { ancestorsOf, endOf, keyOf, LATE_WITHIN_MS, lastEventMs, type Trace, type TracedCall } from './traces'
+import {
+  ancestorsOf,
+  awaitsAnswer,
+  endOf,
+  keyOf,
+  LATE_WITHIN_MS,
+  lastEventMs,
+  type Trace,
+  type TracedCall,
+} from './traces'
 import { AT_ONCE_MS, isUnawaited, outerLeftMs, wentOnAfterMs } from './waits'
 
 /** A caller that is still trying after this many attempts is stopped. The AWS SDKs try DynamoDB 10 times. */
@@ -48,8 +57,7 @@ export function isOver(trace: Trace, patienceMs: number): boolean {
   }
   if (isCapped(trace) || untilMs - first.atMs >= patienceMs * (kind === 'silence' ? WAITS_MAX : 1)) return true
   if (last.ending === 'open' && !hasGoneOn && !isSkipped) return untilMs - last.atMs >= patienceMs
-  const isWaiting = (call: TracedCall): boolean =>
-    call.ending === 'open' && call.kind !== 'delivery' && !call.isWithheld && !hits.includes(call)
+  const isWaiting = (call: TracedCall): boolean => awaitsAnswer(call) && !call.isWithheld && !hits.includes(call)
   if ([root, ...calls].some(isWaiting)) return silenceMs >= patienceMs
   return silenceMs >= quietMs(trace)
 }

@@ -71,13 +71,14 @@ function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Ta
   }
 }
 
-function factsOf({ link, call, protocol, kind, isPushed, ending, stream, message }: RoundCall) {
+function factsOf({ link, call, protocol, kind, isPushed, ending, stream, message, isStreaming }: RoundCall) {
   const noWait = isPushed ? 'pushed' : ending === 'sent' && 'unconfirmed'
   return {
     link,
     call,
     ...(protocol && { protocol }),
-    ...(kind && { kind }),
+    // A stream that stays open is a subscription, which needs no deadline.
+    ...(kind && { kind: isStreaming && ending === 'open' ? 'delivery' : kind }),
     ...(noWait && { noWait }),
     ...(stream !== undefined && { hasStream: true }),
     ...(message && { isMessage: true }),

@@ -46,6 +46,10 @@ export const keyOf = ({ link, call }: CallOnLink): string => `${link} ${call ?? 
 
 export const endOf = ({ atMs, tookMs, ending }: RoundCall): number => (ending === 'open' ? Infinity : atMs + tookMs)
 
+/** Whether a call is open, and its answer is due. A blocking pop and a subscription may stay open for good. */
+export const awaitsAnswer = ({ ending, kind, isStreaming }: RoundCall): boolean =>
+  ending === 'open' && kind !== 'delivery' && !isStreaming
+
 /** The times of a call and of the one around it may come from different processes. */
 const SKEW_MS = 10
 
@@ -194,7 +198,8 @@ function withRefusal(trace: Trace): Trace {
   if (sending.question?.kind !== 'refused') return trace
   const { link, call, outer, sinceOuterMs = 0, usualMs, outerMs } = sending.question.target
   const parent = outer[0] ? calls.find((one) => keyOf(one) === keyOf(outer[0]!)) : root
-  if (!parent || calls.some((one) => one.link === link && one.ending === 'answered')) return trace
+  const hasPassed = calls.some((one) => one.link === link && one.ending === 'answered' && one.atMs < trace.untilMs)
+  if (!parent || hasPassed) return trace
   const workMs = sending.answer?.outcome === 'ok' ? outerMs - usualMs : sinceOuterMs
   const ending = parent.ending === 'answered' ? 'given-up' : parent.ending === 'open' ? 'open' : 'cut'
   const tookMs = Math.max(1, parent.tookMs - workMs)

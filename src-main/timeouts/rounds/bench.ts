@@ -14,7 +14,7 @@ import { withoutSecrets } from '../../lab/processes/logs'
 import type { HeldRequest, NamedSender } from '../../load/named/sender'
 import { QUIET_MS } from '../analysis/reactions'
 import { type Survey, surveyRounds } from '../analysis/survey'
-import { keyOf, LATE_WITHIN_MS, lastEventMs, type Trace } from '../analysis/traces'
+import { awaitsAnswer, keyOf, LATE_WITHIN_MS, lastEventMs, type Trace } from '../analysis/traces'
 import { LiveRound, type RoundContext } from './live-round'
 
 const say = message.timeouts.run
@@ -243,7 +243,7 @@ export class Bench implements RoundContext {
     const isComplete = (): boolean => {
       const { calls } = round.traces[0]!
       const hasCome = (key: string): boolean => calls.some((call) => keyOf(call) === key)
-      const isWaiting = calls.some(({ ending, kind }) => ending === 'open' && kind !== 'delivery')
+      const isWaiting = calls.some(awaitsAnswer)
       return expected !== null && expected.every(hasCome) && !isWaiting && round.silenceMs >= QUIET_MS
     }
     const hasPublished = (): boolean => round.traces[0]!.calls.some(({ message }) => message)

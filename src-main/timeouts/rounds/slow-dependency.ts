@@ -2,7 +2,7 @@
 import type { Target } from '@shared/run/records/round'
 import { slowAnswers } from '@shared/timeouts/slow-answers'
 import { QUIET_MS } from '../analysis/reactions'
-import { endOf, LATE_WITHIN_MS } from '../analysis/traces'
+import { awaitsAnswer, endOf, LATE_WITHIN_MS } from '../analysis/traces'
 import type { Bench } from './bench'
 
 /** A request gets this many times the longest wait for all its attempts. */
@@ -20,8 +20,7 @@ export async function slowDown(bench: Bench, target: Target, latencyMs: number, 
     const isOver = (): boolean => {
       const { root, calls, hits, untilMs } = round.traces[0]!
       const last = hits.at(-1)
-      if (root!.ending === 'open' || calls.some(({ ending, kind }) => ending === 'open' && kind !== 'delivery'))
-        return false
+      if (root!.ending === 'open' || calls.some(awaitsAnswer)) return false
       if (!last) return untilMs - endOf(root!) > (target.isLate ? LATE_WITHIN_MS : QUIET_MS)
       const mayRetry = last.ending !== 'answered' && (target.isLate || endOf(last) > endOf(root!))
       return round.silenceMs >= QUIET_MS + (mayRetry ? 1.5 * pauseMs : 0)

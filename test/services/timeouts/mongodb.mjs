@@ -2,8 +2,6 @@
 import { MongoClient } from 'mongodb'
 import { serve } from './serve.mjs'
 
-const { db, TIMEOUT_MS } = process.env
-const client = new MongoClient(db, TIMEOUT_MS ? { timeoutMS: Number(TIMEOUT_MS) } : {})
-const items = client.db().collection('items')
+const items = new MongoClient(process.env.db).db().collection('items')
 
 serve({ read: () => items.findOne({ _id: 1 }), write: () => items.insertOne({}) })

@@ -306,12 +306,18 @@ mongodb:
     - { call: find, waits: { connect: 10000, answer: none, refused: 30000 }, retries: *once }
     - *insert
   node_set->db: &separate
-    - call: find
+    - &read
+      call: find
       waits: { connect: 1100, answer: 700, stall: 700, refused: 1800 }
       retries: { reset: [*monitor], silence: [*monitor] }
-    - { call: insert, waits: { answer: 700 } }
-  python_set->db: *separate
+    - &write { call: insert, waits: { answer: 700 } }
+  # PyMongo looks at the time every 500 ms while it selects a server (topology.py).
+  python_set->db:
+    - { <<: *read, waits: { connect: 1100, answer: 700, stall: 700, refused: [1800, 2300] } }
+    - *write
   java_set->db: *separate
   # timeoutMS limits the whole operation, with server selection and connecting.
-  python_whole->db: &whole { waits: { connect: 900, answer: 900, stall: 900, refused: 900 } }
-  node_whole->db: { <<: *whole, setting: TIMEOUT_MS }
+  python_whole->db: { waits: { connect: 900, answer: 900, stall: 900, refused: [900, 1400] } }
+  # This version of Node's driver ignores timeoutMS (lib/connection_string.js).
+  node_whole->db: { waits: { connect: 30000, answer: none, stall: none, refused: 30000 } }
+  java_whole->db: { waits: { connect: 900, answer: 900, stall: 900, refused: 900 } }
