@@ -11,6 +11,7 @@
 import type { CallAction, CallHook } from '@shared/plan/faults/call-hook'
 import { type CallEnding, SKIPPED, type UnreadReason } from '@shared/run/records/calls'
 import type { Ending } from '../lab/processes/sockets'
+import { AnswerDelay } from './answer-delay'
 import {
   ByteFilter,
   type Filter,
@@ -61,9 +62,6 @@ export const DRAIN_WITHIN_MS = 200
 /** shorter than any timeout for a single read, so that only a limit on the whole call ends a trickle */
 export const TRICKLE_EVERY_MS = 40
 
-/** A delay ends early if the service sends more pieces than this meanwhile. */
-const DELAYED_MAX = 1_000
-
 const BLANK = Buffer.from(' ')
 const NOTHING = Buffer.alloc(0)
 
@@ -86,8 +84,7 @@ export class CallFilter implements Filter {
   private isEnded = false
   /** a fault may stop this answer after its head, so the tap has to find where the head ends */
   private isSeekingBody = false
-  /** passes on what the service has done since a fault began to delay its answers; null = none does */
-  private delayed: (() => void)[] | null = null
+  private readonly delay = new AnswerDelay()
 
   constructor(
     private readonly protocol: Protocol,
@@ -164,8 +161,7 @@ export class CallFilter implements Filter {
   }
 
   toCaller(chunk: Buffer): void {
-    if (this.delayed?.length === DELAYED_MAX) this.endDelay(this.delayed)
-    if (this.delayed) return void this.delayed.push(() => this.toCaller(chunk))
+    if (this.delay.holds(() => this.toCaller(chunk))) return
     const { reader } = this.answers
     let at = 0
     while (at < chunk.length && !this.other && this.isAnswering) {
@@ -201,7 +197,7 @@ export class CallFilter implements Filter {
   }
 
   serviceClosed(passOn: () => void): void {
-    if (this.delayed) return void this.delayed.push(() => this.serviceClosed(passOn))
+    if (this.delay.holds(() => this.serviceClosed(passOn))) return
     if (this.other) return this.other.serviceClosed(passOn)
     if (this.isAnswering) this.answers.reader.close()
     this.answers.release()
@@ -283,15 +279,8 @@ export class CallFilter implements Filter {
     if (hit?.action.kind !== 'delay') return hit
     call.delayedBy = hit.id
     hit.carriedOut()
-    const delayed = (this.delayed ??= [])
-    setTimeout(() => this.endDelay(delayed), hit.action.ms - msSince(call.atNs))
+    this.delay.begin(hit.action.ms - msSince(call.atNs))
     return null
-  }
-
-  private endDelay(delayed: readonly (() => void)[]): void {
-    if (this.delayed !== delayed) return
-    this.delayed = null
-    for (const passOn of delayed) passOn()
   }
 
   private requestContinued(stream: number): void {

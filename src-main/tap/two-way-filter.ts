@@ -8,7 +8,9 @@
  */
 import type { CallAction } from '@shared/plan/faults/call-hook'
 import type { CallEnding } from '@shared/run/records/calls'
+import { AnswerDelay } from './answer-delay'
 import type { CallContext } from './call-filter'
+import { CallerBlock } from './caller-block'
 import { type Filter, type FilterOutput, monotonicNs, msSince, type WaitingCall } from './filter'
 import type { Candidate, HookHit } from './hooks'
 import { Lane } from './lane'
@@ -20,12 +22,6 @@ import type { Block, Dialogue, Failure, TwoWayProtocol } from './protocols/two-w
 const OPEN_CALLS_MAX = 50_000
 /** how long a loss waits for the answers to the calls ahead of it */
 const AHEAD_WITHIN_MS = 200
-/** Beyond this a blocked caller has to wait, as it does when the buffers of its socket are full. */
-const BLOCKED_BYTES_MAX = 1024 * 1024
-/** half of the shortest interval between heartbeats */
-const KEEP_ALIVE_EVERY_MS = 500
-/** A delay ends early if the service sends more pieces than this meanwhile. */
-const DELAYED_MAX = 1_000
 
 /** The hit that has stalled one direction, and is about to end the connection or to silence it. */
 interface Loss {
@@ -43,18 +39,16 @@ export class TwoWayFilter implements Filter {
   private readonly dialogue: Dialogue
   private readonly up: Lane
   private readonly down: Lane
-  /** the lane of the message that is being read, and when its first byte came */
+  /** the lane of the message that is being read */
   private lane: Lane
-  private readonly beganNs = new Map<Lane, number>()
   private readonly calls = new Map<Request, OpenCall>()
   private loss: Loss | null = null
   /** what the caller gets from the tap as soon as it can, each with the call that it answers */
   private inserts: { bytes: Buffer; call?: OpenCall }[] = []
   /** the answers to refused calls whose requests are not complete yet */
   private readonly refusals = new Map<OpenCall, Buffer | null>()
-  private keepAlive: NodeJS.Timeout | undefined
-  /** passes on what the service has done since a fault began to delay its answers; null = none does */
-  private delayed: (() => void)[] | null = null
+  private readonly block: CallerBlock
+  private readonly delay = new AnswerDelay()
   /** passes on the service's close, which a silence is holding back */
   private heldClose: (() => void) | null = null
   private isUnread = false
@@ -77,7 +71,8 @@ export class TwoWayFilter implements Filter {
       },
       context.service ?? this,
     )
-    this.lane = this.up = new Lane(this.dialogue.fromCaller, output.toService)
+    this.block = new CallerBlock(output)
+    this.lane = this.up = new Lane(this.dialogue.fromCaller, this.block.toService)
     this.down = new Lane(this.dialogue.fromService, output.toCaller)
   }
 
@@ -97,13 +92,10 @@ export class TwoWayFilter implements Filter {
 
   fromCaller(chunk: Buffer): void {
     this.read(this.up, chunk)
-    if (this.up.blockedBytes >= BLOCKED_BYTES_MAX) this.output.pauseCaller?.(true)
   }
 
   toCaller(chunk: Buffer): void {
-    if (this.delayed?.length === DELAYED_MAX) this.endDelay(this.delayed)
-    if (this.delayed) this.delayed.push(() => this.toCaller(chunk))
-    else this.read(this.down, chunk)
+    if (!this.delay.holds(() => this.toCaller(chunk))) this.read(this.down, chunk)
   }
 
   callerClosed(): void {
@@ -114,7 +106,7 @@ export class TwoWayFilter implements Filter {
   }
 
   serviceClosed(passOn: () => void): void {
-    if (this.delayed) return void this.delayed.push(() => this.serviceClosed(passOn))
+    if (this.delay.holds(() => this.serviceClosed(passOn))) return
     this.down.valve.release()
     if (this.loss) this.act(this.loss)
     if (this.isSilenced) return void (this.heldClose = passOn)
@@ -137,7 +129,7 @@ export class TwoWayFilter implements Filter {
     while (at < chunk.length && !this.isUnread) {
       this.lane = lane
       if (reader.state === 'idle') {
-        this.beganNs.set(lane, nowNs)
+        lane.beganNs = nowNs
         valve.begin(this.mayChange())
       }
       const end = reader.read(chunk, at)
@@ -158,7 +150,7 @@ export class TwoWayFilter implements Filter {
 
   private began(request: Request, place: RequestPosition | undefined): void {
     const { lane } = this
-    const call = new OpenCall(this.beganNs.get(lane)!, request, place?.stream, place?.transaction)
+    const call = new OpenCall(lane.beganNs, request, place?.stream, place?.transaction)
     const mayBeHit = lane.isHolding && !this.hasSilence
     const { hit, turns } = this.context.hooks.offerRequest(this.candidate(request, null), mayBeHit)
     call.turns = turns
@@ -172,8 +164,8 @@ export class TwoWayFilter implements Filter {
     const failure = action.kind === 'error' ? this.dialogue.failure(call.request, action) : null
     if (action.kind === 'delay' || failure?.kind === 'block') {
       call.delayedBy = hit.id
-      if (action.kind === 'delay') this.delay(action.ms - msSince(call.atNs))
-      else this.block(failure as Block, hit)
+      if (action.kind === 'delay') this.delay.begin(action.ms - msSince(call.atNs))
+      else if (!this.block.isActive) this.beginBlock(failure as Block, hit)
       return hit.carriedOut()
     }
     call.hit = hit
@@ -238,7 +230,7 @@ export class TwoWayFilter implements Filter {
 
   private complained(name: string, error: string, stream: number | undefined): void {
     const request: Request = { name, kind: 'housekeeping', isChanging: false, isPushed: true }
-    const call = new OpenCall(this.beganNs.get(this.down)!, request, stream, undefined)
+    const call = new OpenCall(this.down.beganNs, request, stream, undefined)
     call.outcome = { error }
     if (!this.down.isStalled) this.conclude(call, 'sent')
   }
@@ -297,31 +289,15 @@ export class TwoWayFilter implements Filter {
     hit.carriedOut()
   }
 
-  private block({ notice, release, keepAlive }: Block, hit: HookHit): void {
-    if (this.up.isBlocked) return
-    this.up.block()
+  private beginBlock({ notice, release, keepAlive }: Block, hit: HookHit): void {
+    this.block.begin(() => keepAlive.length > 0 && !this.up.isStalled && this.output.toService(keepAlive))
     this.inserts.push({ bytes: notice })
-    if (keepAlive.length > 0)
-      this.keepAlive = setInterval(() => this.isSilenced || this.output.toService(keepAlive), KEEP_ALIVE_EVERY_MS)
     hit.whenOver(() => {
-      if (!this.up.isBlocked) return
-      clearInterval(this.keepAlive)
+      if (!this.block.isActive) return
       this.inserts.push({ bytes: release })
       this.actInTurn()
-      this.up.unblock()
-      this.output.pauseCaller?.(false)
+      this.block.end(true)
     })
-  }
-
-  private delay(ms: number): void {
-    const delayed = (this.delayed ??= [])
-    setTimeout(() => this.endDelay(delayed), ms)
-  }
-
-  private endDelay(delayed: readonly (() => void)[]): void {
-    if (this.delayed !== delayed) return
-    this.delayed = null
-    for (const passOn of delayed) passOn()
   }
 
   /** Passes all further data on unread. A connection that depends on the tap's changes can't go on. */
@@ -329,25 +305,24 @@ export class TwoWayFilter implements Filter {
     this.isUnread = true
     this.dialogue.forget()
     if (this.hasSilence) return
-    if (this.dialogue.isRenumbering || this.up.isBlocked || this.refusals.size > 0) return this.output.cut('end')
+    if (this.dialogue.isRenumbering || this.block.isActive || this.refusals.size > 0) return this.output.cut('end')
     this.calls.clear()
     this.up.valve.release()
     this.down.valve.release()
-    if (this.delayed) this.endDelay(this.delayed)
+    this.delay.end()
     this.context.unread('other')
   }
 
   private close(ending: CallEnding): void {
     const { loss } = this
     clearTimeout(loss?.timer)
-    clearInterval(this.keepAlive)
     this.loss = null
     this.inserts = []
     for (const call of this.calls.values()) {
-      if (this.up.isBlocked && call.delayedBy !== null) call.isWithheld = true
+      if (this.block.isActive && call.delayedBy !== null) call.isWithheld = true
       this.conclude(call, ending)
     }
-    this.up.discardBlocked()
+    this.block.end(false)
     loss?.hit.carriedOut()
   }
 

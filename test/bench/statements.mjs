@@ -1,7 +1,8 @@
 /**
  * Measures what the tap costs for a statement: `node test/bench/statements.mjs --port 5432 [--user app] [--rounds 15]`,
  * with a PostgreSQL server of your own on 127.0.0.1. The statements only compute, and touch no table. With
- * `--mongodb`, the port is that of a MongoDB server without accounts.
+ * `--mongodb`, the port is that of a MongoDB server without accounts. With `--amqp`, it is that of a broker with
+ * the account `guest`, and a statement is a publish with its confirm, or a message from its publish to its consumer.
  *
  * The driver sends one statement at a time on three connections: directly, through a tap that only passes bytes, and
  * through one that reads them. They take turns, so the figures of one round can be compared. The tap has a process of its
@@ -11,6 +12,7 @@ import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { cpus, loadavg } from 'node:os'
 import { parseArgs } from 'node:util'
+import amqplib from 'amqplib'
 import { MongoClient } from 'mongodb'
 import pg from 'pg'
 import { runnerImport } from 'vite'
@@ -37,10 +39,32 @@ const MONGODB = {
   statements: { aggregate: (client) => client.db().aggregate(ORDER).toArray() },
   end: (client) => client.close(),
 }
+const BODY = Buffer.from(selectWith(9.5))
+const AMQP = {
+  async connect(one) {
+    const connection = await amqplib.connect(`amqp://127.0.0.1:${one}`, { noDelay: true })
+    const [confirming, channel] = [await connection.createConfirmChannel(), await connection.createChannel()]
+    const { queue } = await channel.assertQueue('', { exclusive: true })
+    await channel.consume(queue, (message) => (channel.ack(message), channel.emit('consumed')))
+    return { connection, confirming, channel, queue }
+  },
+  statements: {
+    // No queue has this name, so the broker confirms at once.
+    publish: ({ confirming }) => new Promise((resolve) => confirming.sendToQueue('nowhere', BODY, {}, resolve)),
+    'publish and delivery': ({ channel, queue }) => (channel.sendToQueue(queue, BODY), once(channel, 'consumed')),
+  },
+  end: ({ connection }) => connection.close(),
+}
 
 const text = { type: 'string' }
-const options = { port: text, user: text, mongodb: { type: 'boolean' }, rounds: { ...text, default: '15' } }
-const { port, user, mongodb, rounds } = parseArgs({ options }).values
+const options = {
+  port: text,
+  user: text,
+  mongodb: { type: 'boolean' },
+  amqp: { type: 'boolean' },
+  rounds: { ...text, default: '15' },
+}
+const { port, user, mongodb, amqp, rounds } = parseArgs({ options }).values
 const load = async (path) =>
   (await runnerImport(inRoot(path), { resolve: { alias: { '@shared': inRoot('src-shared') } } })).module
 const print = (line) => process.stdout.write(`${line}\n`)
@@ -80,7 +104,7 @@ async function measure() {
   const tap = fork(import.meta.filename, process.argv.slice(2))
   const [ports] = await once(tap, 'message')
   const ask = async (question) => (tap.send(question), (await once(tap, 'message'))[0])
-  const { connect, statements, end } = mongodb ? MONGODB : POSTGRESQL
+  const { connect, statements, end } = mongodb ? MONGODB : amqp ? AMQP : POSTGRESQL
   const clients = await Promise.all([Number(port), ...ports].map(connect))
   print('| text | way | µs for a statement | ratio to direct | processor time of the tap, µs |\n|---|---|---|---|---|')
   for (const [kind, send] of Object.entries(statements)) {

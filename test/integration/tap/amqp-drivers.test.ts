@@ -308,6 +308,37 @@ it('a publish and its deliveries have one hash across links and exchanges, and o
   ])
 })
 
+it('a queue that is really full gives the same nack, and a blocked publisher can send only so much', async (context) => {
+  const { tap, work, queued, hits, end } = await prepared(context)
+  const channel = await (await connection(tap.port)).createConfirmChannel()
+  const limited = { exclusive: true, maxLength: 0, overflow: 'reject-publish' }
+  const { queue } = await channel.assertQueue('', limited)
+  channel.sendToQueue(queue, Buffer.from('a'))
+  await expect(channel.waitForConfirms()).rejects.toThrow('nacked')
+  expect(await work()).toEqual(['PUBLISH amq.gen-*: NACK'])
+
+  await tap.once('broker-error', { error: 'blocked' })
+  for (let count = 0; count < 20; count++) channel.sendToQueue('jobs', Buffer.alloc(200_000))
+  await hits()
+  const sentBytes = () => tap.traffic.reduce((sum, reading) => sum + reading.sentBytes, 0)
+  await until('a megabyte', () => sentBytes() > 2 ** 20)
+  expect(sentBytes()).toBeLessThan(2 ** 21)
+  await end()
+  await channel.waitForConfirms()
+  expect(await queued(20)).toHaveLength(20)
+})
+
+it('a slow answer delays a confirm, and changes nothing else', async (context) => {
+  const { tap, work } = await prepared(context)
+  const channel = await (await connection(tap.port)).createConfirmChannel()
+  await tap.once('slow-answer', { ms: 100 })
+  channel.sendToQueue('jobs', Buffer.from('a'))
+  await channel.waitForConfirms()
+  await tap.order({ type: 'waiting' })
+  expect(tap.calls.at(-1)!.tookMs).toBeGreaterThan(90)
+  expect(await work()).toEqual(['PUBLISH jobs'])
+})
+
 it('heartbeats end a silent connection, but not a blocked one', async (context) => {
   const { tap, queued, hits, end } = await prepared(context)
   const publish = async (body: string) => {

@@ -1,7 +1,9 @@
 /** The figures of a link to a broker, on which some calls have no answer, and the broker begins others. */
 import { expect, it } from 'vitest'
 import { calls as callsSection } from '@shared/result/sections/links'
-import { type Call, isInFault, judgeShop, service } from './shop'
+import { ServiceWindow } from '../../../src-main/run/live-services'
+import { plan } from './run'
+import { type Call, callAt, isInFault, judgeShop, service } from './shop'
 
 const call = (request: string, more: Call): Call =>
   ({ link: 'web->broker', protocol: 'amqp', request, status: undefined, tookMs: 0.5, ...more }) as Call
@@ -38,4 +40,22 @@ it('a publish without confirms counts as a call, and a notice of the broker only
   const { model, period } = judged(publish({ ending: 'sent' }), notice)
   expect(period).toMatchObject({ calls: 80, failed: 0, errors: { NOT_FOUND: 80 } })
   expect(JSON.stringify(callsSection(model))).not.toContain('statement')
+})
+
+it('the live view takes its times and give-ups only from the calls on which the caller has waited', () => {
+  const usual = plan()
+  const services = [service('web', ['broker']), service('broker', [], 'amqp')]
+  const frameOf = (...calls: Call[]) => {
+    const window = new ServiceWindow({ ...usual, cluster: { ...usual.cluster, services } })
+    window.turn(0)
+    window.addLinks(
+      calls.map((one) => callAt(1, one)),
+      [],
+    )
+    window.turn(1_000)
+    return window.now().calls[0]
+  }
+  const others = [publish({ ending: 'sent', tookMs: 0 }), delivery({ ending: 'given-up', tookMs: 900 })]
+  expect(frameOf(...others)).toMatchObject({ medianMs: null, givenUpPerS: 0, failedPerS: 0 })
+  expect(frameOf(...others, publish({ tookMs: 4 }))).toMatchObject({ medianMs: 4 })
 })

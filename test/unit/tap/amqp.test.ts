@@ -127,10 +127,8 @@ describe('AMQP', () =>
 
 const played = (turns: Turn[], fault?: string, values = {}) => {
   const all = play([amqp], [...OPENING.turns, ...turns], fault ? { fault: { fault, values } } : {})
-  const sentBy = (side: Turn[0]): Buffer =>
-    all
-      .sent()
-      [side].subarray(Buffer.concat(OPENING.turns.flatMap(([by, bytes]) => (by === side ? [bytes] : []))).length)
+  const opening = play([amqp], OPENING.turns).sent()
+  const sentBy = (side: Turn[0]): Buffer => all.sent()[side].subarray(opening[side].length)
   return { ...all, calls: all.calls.slice(OPENING.calls.length), sentBy }
 }
 
