@@ -345,7 +345,6 @@ export class CallFilter implements Filter {
   /** @param answer null = the request is offered */
   private candidate({ request }: OpenCall, answer: Answer | null): Candidate {
     const allows = (action: CallAction): boolean => {
-      if (action.kind === 'redelivery') return false
       if (request.isOneWay) return action.kind === 'silence' || action.kind === 'reset'
       if (action.kind === 'trickle' && !this.protocol.endlessAnswer) return false
       if (action.kind !== 'error') return !request.isLogin

@@ -241,13 +241,12 @@ export class TwoWayFilter implements Filter {
     const allows = (action: CallAction): boolean => {
       if (isLogin || action.kind === 'trickle') return false
       if (action.kind === 'error') return answer === null && this.dialogue.failure(request, action) !== null
-      if (action.kind === 'delay') return !isPushed && !isOneWay
-      // A message comes only once more, or a fault on every delivery would never let it go.
-      if (action.kind === 'redelivery') return isPushed && !answer?.error && !request.message?.isRedelivered
-      return true
+      return action.kind !== 'delay' || (!isPushed && !isOneWay)
     }
     const { namedBy } = this.protocol.traits
-    return { call: { name, status: null }, namedBy, isLogin, isOneWay, isEmpty: answer?.isEmpty === true, allows }
+    const isFirstAck = isPushed && answer !== null && !answer.error && !request.message?.isRedelivered
+    const call = { name, status: null, isFirstAck }
+    return { call, namedBy, isLogin, isOneWay, isEmpty: answer?.isEmpty === true, allows }
   }
 
   private lose(loss: Loss): void {

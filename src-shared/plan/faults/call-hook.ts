@@ -43,6 +43,8 @@ export interface OfferedCall {
   name: string
   /** of the service's answer; null before the request */
   status: number | null
+  /** the answer acknowledges a message that was pushed for the first time */
+  isFirstAck?: boolean
 }
 
 export type CallAction =

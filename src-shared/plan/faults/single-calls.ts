@@ -263,7 +263,8 @@ export const singleCallFaults = {
     calls: hookCalls,
     hook: {
       before: 'answer',
-      act: () => ({ kind: 'redelivery' }),
+      // A message comes only once more, or a fault on every delivery would never let it go.
+      act: (_values, { isFirstAck }) => (isFirstAck ? { kind: 'redelivery' } : null),
       worksIn: ({ pushes }) => pushes,
       evidence: (link, hit, matched) => redelivery.evidence(link, hit, matched),
       sizeName: redelivery.sizeName,
