@@ -32,7 +32,7 @@ export function readWait(trace: Trace, exits: Round['exits'] = []): Wait | null 
   })
   if (wentOnMs !== null) return wait(wentOnMs, 'went-on')
   if (closedMs === Infinity) return wait(null, 'still-waiting')
-  if ((held.blurMs ?? 0) > Math.max(AT_ONCE_MS, TOLERANCE * closedMs)) return null
+  if (isUndated(trace)) return null
   const hasExited = exits.some(({ service, atMs }) => service === callerOf(held.link) && isJustBefore(held, atMs))
   return wait(closedMs, hasExited ? 'exited' : (ENDS[kind] ?? (held.stream === undefined ? 'closed' : 'ended-stream')))
 }
@@ -43,6 +43,10 @@ const ENDS: Partial<Record<QuestionKind, Wait['seen']>> = {
   dead: 'closed',
   refused: 'answered',
 }
+
+/** Whether the lab has looked too rarely to tell how long an attempt to connect has lasted. */
+export const isUndated = ({ hits: [held] }: Trace): boolean =>
+  held !== undefined && (held.blurMs ?? 0) > Math.max(AT_ONCE_MS, TOLERANCE * (endOf(held) - held.atMs))
 
 const isJustBefore = (call: TracedCall, exitMs: number): boolean => Math.abs(exitMs - endOf(call)) <= EXIT_WITHIN_MS
 

@@ -11,6 +11,7 @@ import {
   hasReachedDeadline,
   isLonger,
   isSpoiled,
+  isUndated,
   readWait,
   TOLERANCE,
   wentOnAfterMs,
@@ -19,7 +20,7 @@ import type { Bench } from './bench'
 import { BLOCKED_AFTER_MS, type Launched, Launcher, needsControl, type Pending } from './launcher'
 import type { LiveRound } from './live-round'
 
-/** A question that has hit nothing is asked this often in all. */
+/** A question that has hit nothing, or whose hit can't be dated, is asked this often in all. */
 const MISSES_MAX = 2
 /** A short wait for a connection may be off by this much. */
 const BLUR_MS_MAX = 50
@@ -70,12 +71,16 @@ export class Asking {
     const { launched, deferred, missed } = launcher
     // A later round has to wait anyway.
     const isIdle = watchesIdle && round.exits.length === 0 && deferred.every(({ isAlone }) => isAlone)
-    if (isIdle) await launcher.useAllLinks()
+    const areAllUsed = isIdle && (await launcher.useAllLinks())
     await this.untilOver(round, launcher, isIdle)
-    this.hasWatchedIdle ||= (isIdle && round.exits.length === 0) || (watchesIdle && chosen.length === 0)
+    this.hasWatchedIdle ||= (areAllUsed && round.exits.length === 0) || (watchesIdle && chosen.length === 0)
     await this.finish(round, chosen, launched)
     if (bench.halt.reason) return []
-    return [...deferred, ...missed.flatMap((one) => this.afterMiss(one)), ...unanswered(round, launched)]
+    const undated = launched.flatMap(({ pending, index }) =>
+      pending.isAlone && isUndated(round.traces[index]!) ? pending : [],
+    )
+    const again = [...missed, ...undated].flatMap((one) => this.afterMiss(one))
+    return [...deferred, ...again, ...unanswered(round, launched)]
   }
 
   /** Returns for each name the requests that the round may send. What they need is sent before anything is held. */

@@ -7,7 +7,7 @@ import type { Question } from '@shared/run/records/round'
 import { isFailure, isLinkWait } from '@shared/vocabulary/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
 import { isOver } from '../analysis/reactions'
-import { endOf, LATE_WITHIN_MS, type TracedCall } from '../analysis/traces'
+import { endOf, keyOf, LATE_WITHIN_MS, type TracedCall } from '../analysis/traces'
 import { AT_ONCE_MS } from '../analysis/waits'
 import type { Bench } from './bench'
 import type { LiveRound } from './live-round'
@@ -97,15 +97,23 @@ export class Launcher {
     this.deferred.push({ ...pending, isAlone })
   }
 
-  /** Sends each request once, so that each link has a connection that is idle from now on. */
-  async useAllLinks(): Promise<void> {
+  /**
+   * Sends each request once, so that each link has a connection that is idle from now on.
+   * @returns false if a fault that waits for a retry has hit one of them, so that a link may have no such connection
+   */
+  async useAllLinks(): Promise<boolean> {
     const { round } = this
     round.idleFromMs = round.nowMs()
+    let haveAllPassed = true
     for (const name of this.requests.keys()) {
       const request = this.take(name)
-      const index = request && round.send(request)
-      if (index !== undefined) await round.until(() => round.isAnswered(index), this.blockedAfterMs(name))
+      if (!request) continue
+      await this.endFinished()
+      const index = round.send(request)
+      await round.until(() => round.isAnswered(index), this.blockedAfterMs(name))
+      haveAllPassed &&= !this.wasHit(index)
     }
+    return haveAllPassed
   }
 
   /** Stops watching the questions that have shown all they can, and returns whether all have. */
@@ -132,6 +140,14 @@ export class Launcher {
     const isInTheWay = ({ link, ending, stream, isPushed }: TracedCall): boolean =>
       link === target.link && ending === 'open' && !isPushed && (kind !== 'connect' || stream !== undefined)
     return this.launched.some(({ index }) => this.round.traces[index]!.calls.some(isInTheWay))
+  }
+
+  /** Whether a usual call of a request without a fault was only seen as the hit of another request's fault. */
+  private wasHit(index: number): boolean {
+    const { request, atMs } = this.round.sendings[index]!
+    const usual = this.bench.survey.requests.get(request!)!.traces.flatMap(({ calls }) => calls.map(keyOf))
+    const since = this.round.calls.filter((call) => call.atMs >= atMs && usual.includes(keyOf(call)))
+    return [...Map.groupBy(since, keyOf).values()].some((same) => same.every(({ hitFor }) => hitFor !== undefined))
   }
 
   private take(name: string): HeldRequest | undefined {

@@ -2,13 +2,17 @@
  * The sockets that are trying to connect. To list its TCP sockets, the kernel walks a hash table of all namespaces, which
  * takes milliseconds even if it is empty. So a list is reused while the namespace's counters show no change.
  */
-import { readFile } from 'node:fs/promises'
+// oxlint-disable-next-line no-restricted-imports -- it opens files only for reading
+import { closeSync, openSync, readSync } from 'node:fs'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { ContainerProcess, SocketRow } from '../platform'
 import { rowsIn } from '../socket-tables'
 
 const SYN_SENT = /02/
 /** The counters miss a socket that connects while another one begins to close. */
 const REUSED_FOR_MS = 1_000
+/** Reading a table blocks this process for at most so long. */
+const TURN_MS = 10
 const COUNTERS = ['ActiveOpens', 'PassiveOpens', 'AttemptFails', 'CurrEstab']
 
 /** by the folder of a process in /proc */
@@ -17,7 +21,7 @@ const lists = new Map<string, { counters: string; rows: SocketRow[] }>()
 export async function connectingSockets(container?: ContainerProcess): Promise<SocketRow[] | null> {
   const folder = `/proc/${container?.pid ?? 'self'}`
   const read = (...names: string[]): Promise<string[]> =>
-    Promise.all(names.map((name) => readFile(`${folder}/${name}`, 'latin1').catch(() => '')))
+    Promise.all(names.map((name) => readInTurns(`${folder}/${name}`).catch(() => '')))
   const counters = countersIn(await read('net/snmp', 'net/sockstat', 'net/sockstat6'))
   const known = lists.get(folder)
   if (counters !== null && known?.counters === counters) return known.rows
@@ -31,6 +35,26 @@ export async function connectingSockets(container?: ContainerProcess): Promise<S
   if (!lists.has(folder)) setTimeout(() => lists.delete(folder), REUSED_FOR_MS).unref()
   lists.set(folder, { counters, rows })
   return rows
+}
+
+/**
+ * Reads a file of /proc on this thread. The kernel returns 27 sockets at a time, and lists closed ones for a minute. With
+ * `readFile`, each piece would wait twice for the processor, and a table would take up to a second on a busy computer.
+ */
+async function readInTurns(file: string): Promise<string> {
+  const [descriptor, piece] = [openSync(file, 'r'), Buffer.allocUnsafe(16_384)]
+  try {
+    let [text, turnEndMs] = ['', performance.now() + TURN_MS]
+    for (let length; (length = readSync(descriptor, piece)) > 0;) {
+      text += piece.toString('latin1', 0, length)
+      if (performance.now() < turnEndMs) continue
+      await nextTurn()
+      turnEndMs = performance.now() + TURN_MS
+    }
+    return text
+  } finally {
+    closeSync(descriptor)
+  }
 }
 
 /** Returns a text that changes when a TCP socket is opened, connected or closed; null = the kernel doesn't count that. */
