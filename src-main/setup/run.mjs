@@ -45,11 +45,16 @@ export function run(
   const grouped = ownGroup === true && process.platform !== 'win32'
   return new Promise((resolve) => {
     const watchdog = grouped ? startWatchdog(scratch) : null // first, since starting it takes a while
-    const child = spawn(command, args, {
+    const toWatchdog = watchdog?.pid !== undefined && canStart(command, env) ? watchdog.stdin : null
+    const [program, words] = toWatchdog
+      ? ['/bin/sh', ['-c', announcingScript, 'sh', command, ...args]]
+      : [command, args]
+    const output = show ? 'inherit' : 'pipe'
+    const child = spawn(program, words, {
       cwd,
       env: env ?? process.env,
       detached: grouped,
-      stdio: [input === undefined ? 'ignore' : 'pipe', show ? 'inherit' : 'pipe', show ? 'inherit' : 'pipe'],
+      stdio: [input === undefined ? 'ignore' : 'pipe', output, output, toWatchdog ?? 'ignore'],
     })
     let stdout = ''
     let stderr = ''
@@ -57,8 +62,8 @@ export function run(
     child.stdout?.setEncoding('utf8').on('data', (text) => (stdout = keepEnd(stdout + text)))
     child.stderr?.setEncoding('utf8').on('data', (text) => (stderr = keepEnd(stderr + text)))
     child.stdin?.on('error', () => {}).end(input) // a program that fails may not read it
-    for (const output of [child.stdout, child.stderr])
-      if (onLine && output) createInterface({ input: output }).on('line', onLine)
+    for (const stream of [child.stdout, child.stderr])
+      if (onLine && stream) createInterface({ input: stream }).on('line', onLine)
     /** @type {NodeJS.Timeout | undefined} */
     let lastDeadline
     const end = () => {
@@ -85,10 +90,21 @@ export function run(
   })
 }
 
-/** Reads a process group from stdin, then waits for a line. Without one, it ends the group and removes the folder $1. */
+/**
+ * Tells the watchdog its process group, and then becomes the program. On a busy computer, the program would otherwise
+ * be running before this process gets to tell the watchdog, and would outlive a signal in between.
+ */
+const announcingScript = '(echo $$ >&3) 2>/dev/null; exec "$@" 3>&-'
+
+/** A shell would hide the reason why a program can't be started. @param {string} command @param {NodeJS.ProcessEnv} [env] */
+const canStart = (command, env = process.env) =>
+  path.isAbsolute(command) ? isProgram(command) : findOnPath(command, env['PATH'] ?? '') !== null
+
+/** Reads a process group from stdin, then waits for an empty line. Without one, it ends the group and removes the folder $1. */
 const watchdogScript = `
-read -r group && [ -n "$group" ] || exit
-read -r line && exit
+group=
+while read -r line; do [ -n "$line" ] || exit; group=$line; done
+[ -n "$group" ] || exit
 kill -s TERM -- "-$group"
 waited=0
 while kill -s 0 -- "-$group" && [ $((waited += 1)) -le ${tidyMs / 100} ]; do sleep 0.1; done

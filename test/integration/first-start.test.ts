@@ -33,9 +33,13 @@ beforeEach(() => {
   )
 })
 
-async function start(): Promise<RunningCommand> {
+function launch(): RunningCommand {
   const env = { PATH: at('bin'), XDG_CACHE_HOME: at('cache'), FAULTLINE_TOXIPROXY: '' }
-  const started = sandbox.launch(process.execPath, [at('clone', 'src-main', 'setup', 'start.mjs')], env)
+  return sandbox.launch(process.execPath, [at('clone', 'src-main', 'setup', 'start.mjs')], env)
+}
+
+async function start(): Promise<RunningCommand> {
+  const started = launch()
   await until('both steps have begun', () => existsSync(at('go-began')) && existsSync(at('npm-began')))
   return started
 }
@@ -69,3 +73,11 @@ it.each(['SIGINT', 'SIGTERM', 'SIGKILL'] as const)(
     expect((await (await start()).ended).stderr).toContain('installing the dependencies')
   },
 )
+
+it('leaves nothing running if it is killed in the moment in which a step begins', async () => {
+  writeFileSync(at('bin', 'go'), '#!/bin/sh\nkill -9 $PPID; exec /bin/sleep 600\n')
+  const started = launch()
+  await started.ended
+  expect(started.child.signalCode).toBe('SIGKILL')
+  await nothingIsLeft()
+})
