@@ -1,6 +1,6 @@
 /**
  * Groups findings, symptoms and alerts that overlap in time into incidents. Findings are in order of time, and in order
- * of the rules if they begin together, because a cause precedes its effects.
+ * of the rules if they begin together, because a cause precedes its effects. Only a crash overtakes earlier delays.
  */
 import { message } from '@shared/languages/message'
 import type { Evidence, DiagnosisFinding, Incident, Symptom } from '@shared/run/figures/diagnosis'
@@ -35,7 +35,7 @@ export function incidentsOf(
     } else groups.push({ fromMs: part.fromMs, toMs: part.toMs, parts: [part] })
   }
   return groups.map(({ fromMs, toMs, parts: own }) => {
-    const found = own.flatMap((part) => ('finding' in part ? [part.finding] : []))
+    const found = withCrashFirst(own.flatMap((part) => ('finding' in part ? [part.finding] : [])))
     return {
       fromMs,
       toMs,
@@ -50,6 +50,12 @@ export function incidentsOf(
       }),
     }
   })
+}
+
+/** A slow disk, link or machine ends no process. So it isn't the cause of an incident in which a node then crashes. */
+function withCrashFirst(findings: DiagnosisFinding[]): DiagnosisFinding[] {
+  const first = findings.find(({ cause }) => cause !== 'machine' && !DELAYS.has(cause))
+  return first?.cause === 'crash' ? [first, ...findings.filter((other) => other !== first)] : findings
 }
 
 /** Causes that look like another one at first: a flapping link like a partition, a narrow link like a flapping one. */

@@ -27,6 +27,12 @@ describe('crash', () => {
     const members = [{ atMs: 9_000, voters: ['n1', 'n3'], outgoing: [], learners: [] }]
     expect(causesOf({ ...refused(6), rest: { members } })).toEqual([])
   })
+  it('heads its incident, although a disk was slow just before', () => {
+    const crashed = refused(6)
+    const report: Odd['report'] = (node, second) =>
+      node === 'n1' && isOdd(second + 3, 4) ? { fsyncMsMax: 40 } : crashed.report!(node, second)
+    expect(causesOf({ ...crashed, report })).toEqual(['crash', 'slow-disk'])
+  })
 })
 
 describe('full or broken disk', () => {
