@@ -113,8 +113,10 @@ it('an unreachable voter, added while another one is down, blocks all commits un
   expect(
     writes.filter(({ sentNs, settledNs, outcome }) => sentNs >= fromNs && settledNs < toNs && outcome === 'ok'),
   ).toEqual([])
-  // three of four voters are needed, so the commit waits for the one that was down
-  expect(votersAfter('forced')).toEqual(['n1', 'n2', 'n3', 'n5'])
+  // Three of four voters are needed, so the change waits for a restart and an election. These can outlast the fault.
+  const last = run.events.filter((event) => event.kind === 'membership').findLast(({ stage }) => stage === 'final')!
+  expect(last.atNs).toBeGreaterThan(toNs)
+  expect(last.voters.toSorted()).toEqual(['n1', 'n2', 'n3', 'n5'])
   expect(
     writes.filter(({ sentNs, outcome }) => sentNs > run.event('forced', 'undone').atNs && outcome === 'ok').length,
   ).toBeGreaterThan(20)
