@@ -5,6 +5,7 @@
  *   main.mjs unit|integration|containers|e2e [PATH…]    the same for a level, in both suites
  *   main.mjs changed [COMMIT]                           the checks, and the unit tests that import a changed file
  */
+import { writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { prepareEnvironment, withoutNodeSwitches } from '../../src-main/setup/environment.mjs'
 import { EXIT } from '../../src-main/setup/exit-codes.mjs'
@@ -41,8 +42,11 @@ results.push(...(await runStages(stages, options)))
 if (stop.signal.aborted) process.exit(EXIT.canceled)
 if (isWholeSuite) results.push(...filesWithoutResult(files, results))
 
-const { problems, totals, exitCode } = conclusionOf(results)
-for (const problem of problems) say(problem)
+const { details, problems, totals, exitCode } = conclusionOf(results)
+const closing = [...details, ...problems]
+for (const text of closing) say(text)
+if (isWholeSuite)
+  writeFileSync(inRoot('test-results', `${choice}-problems.log`), closing.map((text) => `${text}\n`).join(''))
 process.stdout.write(totals)
 process.exitCode = exitCode
 

@@ -6,8 +6,12 @@ import { stripVTControlCharacters } from 'node:util'
  * @property {string} name of a test; of a file that failed outside its tests, for example in a hook; or of an error
  * @property {'passed' | 'flaky' | 'failed' | 'skipped'} state flaky = it failed, and passed when it was repeated
  * @property {string} [file] absent for an error that belongs to no test, such as an unhandled rejection
- * @property {string} [why] the first line of the error
+ * @property {string} [why] the message of the error
+ * @property {string} [whyAgain] that of the repeat, if it has failed too
  */
+
+/** The further lines of all errors together have at most this length, so that they fit into the end of a log. */
+const DETAILS_LENGTH_MAX = 4_000
 
 /** Returns whether a repeat may pass. An error outside of all tests always fails the run. @param {Result} result */
 export const isRepeatable = ({ state, file }) => state === 'failed' && file !== undefined
@@ -26,7 +30,7 @@ export function afterRepeat(first, second) {
     const again = (result.name === result.file ? ofFiles : outcomes).get(result.name)
     if (again === undefined || result.file === undefined) return result
     const failure = again.find(({ state }) => state === 'failed')
-    if (result.state === 'failed') return failure ? result : { ...result, state: 'flaky' }
+    if (result.state === 'failed') return failure ? { ...result, whyAgain: failure.why } : { ...result, state: 'flaky' }
     return failure ?? again[0]
   })
   const known = new Set(first.map(({ name }) => name))
@@ -45,7 +49,8 @@ export function filesWithoutResult(files, results) {
 }
 
 /**
- * Returns a line for each test that is flaky or failed, the two closing lines, and the exit code.
+ * Returns the errors that have several lines, a line for each test that is flaky or failed, the two closing lines, and
+ * the exit code.
  * @param {Result[]} results
  */
 export function conclusionOf(results) {
@@ -54,10 +59,27 @@ export function conclusionOf(results) {
   )
   const skips = skipped.length > 0 ? `, ${skipped.length} skipped` : ''
   return {
-    problems: [...flaky, ...failed].map(({ state, name, why }) => `${state}: ${name}: ${why}`),
+    details: detailsOf([...flaky, ...failed]),
+    problems: [...flaky, ...failed].map(({ state, name, why }) => `${state}: ${name}: ${why?.split('\n')[0]}`),
     totals: `${flaky.length} flaky\n${passed.length} passed, ${failed.length} failed${skips}\n`,
     exitCode: failed.length > 0 ? 1 : 0,
   }
+}
+
+/** Returns what the first lines of the errors leave out. A failure gets twice the room of a flaky test. @param {Result[]} problems */
+function detailsOf(problems) {
+  const errors = problems.flatMap(({ state, name, why = '', whyAgain = why }) => {
+    const share = state === 'failed' ? 2 : 1
+    return [
+      ...(why.includes('\n') ? [{ title: name, text: why, share }] : []),
+      ...(whyAgain === why ? [] : [{ title: `${name} (repeated)`, text: whyAgain, share }]),
+    ]
+  })
+  const shares = errors.reduce((sum, { share }) => sum + share, 0)
+  return errors.map(({ title, text, share }) => {
+    const length = Math.floor((DETAILS_LENGTH_MAX * share) / shares)
+    return `${title}\n${text.length > length ? `${text.slice(0, length)}…` : text}`.replaceAll('\n', '\n    ')
+  })
 }
 
 /** @param {import('@playwright/test/reporter').JSONReport} report @returns {Result[]} */
@@ -70,15 +92,15 @@ export function resultsOfPlaywright({ suites, errors }) {
         name: `${file}: ${title}`,
         file,
         state: states[status],
-        why: firstLine(results.flatMap((result) => result.errors)[0]?.message),
+        why: plain(results.flatMap((result) => result.errors)[0]?.message),
       })),
     ),
-    ...errors.map(({ message }) => ({ name: 'error outside of tests', state: 'failed', why: firstLine(message) })),
+    ...errors.map(({ message }) => ({ name: 'error outside of tests', state: 'failed', why: plain(message) })),
   ]
 }
 
-/** @param {string | undefined} message */
-export const firstLine = (message) =>
+/** Returns a message without colors and empty lines. @param {string | undefined} message */
+export const plain = (message) =>
   stripVTControlCharacters(message ?? '')
     .trim()
-    .split('\n')[0] || 'see above'
+    .replaceAll(/\n\s*\n/g, '\n') || 'see above'

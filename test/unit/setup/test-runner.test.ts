@@ -37,20 +37,22 @@ function checkoutWith(files: Record<string, string>) {
     async test(level: string, { seed = '', paths = [] as string[], variables = {} } = {}) {
       const env = { ...process.env, FAULTLINE_TEST_SEED: seed, ...variables }
       const options = { checkout, env, paths, show: false, needsDisplay: false, log: () => undefined }
-      const conclusion = conclusionOf(await runStages(stagesOf(level), options))
+      const { details, ...conclusion } = conclusionOf(await runStages(stagesOf(level), options))
+      writeFileSync(join(checkout, 'details'), details.join('\n'))
       return { ...conclusion, problems: conclusion.problems.toSorted() }
     },
   }
 }
 
 describe('a unit test', () => {
-  it('is never repeated', async () => {
-    const { test } = checkoutWith({ 'unit/a.test.ts': `${VITEST}it('one', ${failsOnce('one')})` })
+  it('is never repeated, and its whole error is shown with its place', async () => {
+    const { test, read } = checkoutWith({ 'unit/a.test.ts': `${VITEST}it('one', ${failsOnce('one')})` })
     expect(await test('unit')).toEqual({
       problems: ['failed: unit/a.test.ts: one: one broke'],
       totals: '0 flaky\n0 passed, 1 failed\n',
       exitCode: 1,
     })
+    expect(read('details')).toBe('unit/a.test.ts: one\n    one broke\n    more\n    at a.test.ts:4')
   })
 
   it('gets the same random cases each time, and a false property fails the run with each seed that finds it', async () => {
@@ -147,6 +149,15 @@ describe('a test on real processes', () => {
     const failed = { name: 'a: one', file: 'a', state: 'failed' } as const
     expect(afterRepeat([failed], [])).toEqual([failed])
     expect(afterRepeat([failed], [{ ...failed, state: 'skipped' }])).toEqual([failed])
+  })
+
+  it('that fails twice shows the start of both errors, however long they are', () => {
+    const failing = (why: string) => [{ name: 'a: one', file: 'a', state: 'failed', why } as const]
+    const { details } = conclusionOf(afterRepeat(failing(`table\n${'x'.repeat(50_000)}`), failing('table\nrow')))
+    expect(details).toEqual([
+      expect.stringMatching(/^a: one\n +table\n +x{1000,4000}…$/),
+      'a: one (repeated)\n    table\n    row',
+    ])
   })
 
   it('runs after all others if its file needs the machine alone', async () => {
