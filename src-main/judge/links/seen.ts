@@ -28,6 +28,8 @@ export interface SeenLink {
   unread: UnreadReason | null
   /** when each call for a user began; ascending */
   callsMs: Float64Array
+  /** the same for those of them that the called service has begun */
+  pushedMs: Float64Array
   /** the same for each statement, by its name; empty for routes */
   statementsMs: Map<string, Float64Array>
   /** the same for the calls that may ask for a change, and for those of them that the called service has carried out */
@@ -73,6 +75,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       const clocks = clocksOf(routes.get(link) ?? new Map(), caller.isWorker ? presence : { ...presence, jobs: [] })
       const times = { all: [] as number[], failed: [] as number[], background: [] as number[] }
       const others = {
+        pushed: [] as number[],
         changes: [] as number[],
         delivered: [] as number[],
         unusual: [] as SeenLink['unusual'],
@@ -102,6 +105,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     const isNotice = call.isPushed && kind === 'housekeeping'
     if (request !== undefined && !call.isLogin && !isNotice) {
       own.all.push(atMs)
+      if (call.isPushed) own.pushed.push(atMs)
       if (traitsOf(protocol).namedBy === 'statement') addTo(own.statements, request, atMs)
     }
     const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call)) && !isNotice
@@ -132,6 +136,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       traits: traitsOf(protocol),
       unread: traffic.find(({ unread }) => unread)?.unread ?? null,
       callsMs: counted(all),
+      pushedMs: counted(own.pushed),
       statementsMs: new Map([...statements].map(([name, timesMs]) => [name, counted(timesMs)])),
       changesMs: counted(own.changes),
       deliveredMs: counted(own.delivered),

@@ -53,6 +53,7 @@ function stoppedCalling(link: SeenLink, all: readonly Silence[], context: Servic
   const calls = context.calls.get(link.link)
   return all
     .filter((silence) => hadWork(link.caller, silence, context) && !hasUnreadCalls(link, silence))
+    .filter(({ toMs }) => !link.pushedMs.includes(toMs)) // a consumer that gets nothing for a time has not stopped
     .map((silence) => {
       const waiting = calls ? openAt(calls, (silence.fromMs + silence.toMs) / 2) : 0
       const againMs = endOf(silence, context)

@@ -59,3 +59,16 @@ it('the live view takes its times and give-ups only from the calls on which the 
   expect(frameOf(...others)).toMatchObject({ medianMs: null, givenUpPerS: 0, failedPerS: 0 })
   expect(frameOf(...others, publish({ tookMs: 4 }))).toMatchObject({ medianMs: 4 })
 })
+
+it.each([
+  ['gets no message for a time has not stopped calling', delivery(), 0],
+  ['publishes nothing for a time has stopped calling', publish(), 1],
+])('a service that %s', (_name, usual, count) => {
+  const { report } = judgeShop({
+    services: [service('web', ['broker']), service('broker', [], 'amqp')],
+    fault: { node: 'web' },
+    course: (op, ms) => (op !== 'order' ? undefined : { calls: isInFault(ms) ? [] : [usual] }),
+  })
+  const facts = report.service_facts?.flatMap(({ facts }) => facts) ?? []
+  expect(facts.filter(({ kind }) => kind === 'stopped-calling')).toHaveLength(count)
+})
