@@ -1,5 +1,5 @@
 /** Finds out who closes the idle connections of a link. */
-import type { Round, RoundIdle } from '@shared/run/records/round'
+import type { Round, RoundCall, RoundIdle } from '@shared/run/records/round'
 import type { IdleConnections } from '@shared/timeouts/timeouts'
 import { endOf } from './traces'
 import { AT_ONCE_MS, isLonger } from './waits'
@@ -31,15 +31,17 @@ export function measureIdle(rounds: readonly Round[], link: string, longestMs: n
   if (isLonger(longestMs, openMs) && rounds.some((round) => isKeptBusy(round, link)))
     return { closed_by: 'never-idle', after_ms: null }
   if (openMs > 0) return { closed_by: 'neither', after_ms: openMs }
-  const answered = rounds.flatMap(({ calls }) =>
-    calls.filter((call) => call.link === link && call.ending === 'answered'),
-  )
+  const answered = rounds.flatMap(({ calls }) => calls.filter((call) => call.link === link && isDone(call)))
   const connections = new Set(answered.map(({ connection }) => connection))
   // One call that can't be read may consist of several exchanges.
   const isNeverReused = connections.size === answered.length || answered[0]!.call === null
   const isClosed = seen.some(({ closedBy }) => closedBy) || answered.some(({ call }) => call !== null)
   return connections.size > 1 && isNeverReused && isClosed ? { closed_by: 'not-kept', after_ms: null } : null
 }
+
+/** Housekeeping doesn't count, because a connection for one call may have to open and close a channel for it. */
+const isDone = ({ ending, kind }: RoundCall): boolean =>
+  (ending === 'answered' || ending === 'sent') && kind !== 'housekeeping'
 
 /** A caller that closes a connection while it is busy with calls or faults has not done so because of its age alone. */
 function asIdle(seen: RoundIdle, { calls, idleFromMs = Infinity }: Round, longestMs: number): RoundIdle {

@@ -16,6 +16,7 @@ import { measureIdle } from './idle'
 import { nestCalls } from './nesting'
 import { type Survey, surveyRounds } from './survey'
 import { keyOf } from './traces'
+import { mayBeCanceled } from './waits'
 
 const say = message.timeouts.notMeasured
 
@@ -117,6 +118,7 @@ function whyUntimed(target: Target, { asked }: Survey, isComplete: boolean): Mes
   const own = asked.filter(({ sending }) => keyOf(sending.question!.target) === keyOf(target))
   if (own.length > 0 && own.every(({ hits }) => hits.length === 0))
     return target.isCached ? say.cached(name) : say.missed(name)
+  if (own.some(mayBeCanceled)) return say.canceled(name)
   if (own.some(({ sending }) => sending.question!.kind === 'silence')) return say.unclear(name)
   return isComplete ? say.skipped(name) : say.endedBefore(name)
 }

@@ -110,6 +110,7 @@ export const timeouts = {
     cached: (call: string) => `${call} was made only once, and not again after a restart. A cache may hide it.`,
     missed: (call: string) => `${call} was not made when the lab tried to break it.`,
     unclear: (call: string) => `The connection didn't show the timeout of ${call}.`,
+    canceled: (call: string) => `${call} ended with the call that waits for it, so no timeout of its own was seen.`,
     skipped: (call: string) => `The timeout of ${call} was not measured.`,
     endedBefore: (call: string) => `The measurement ended before it got to ${call}.`,
     noIdle: (link: string) => `No connection on ${link} was seen idle, so the result doesn't say who closes them.`,

@@ -99,6 +99,7 @@ export const timeouts: typeof en.timeouts = {
     cached: (call) => `${call} 只出现了一次，重启后也没有再出现。它可能被缓存挡住了。`,
     missed: (call) => `实验室要破坏 ${call} 时，这个调用没有出现。`,
     unclear: (call) => `从连接上看不出 ${call} 会被等待多久。`,
+    canceled: (call) => `${call} 随等待它的调用一起结束，所以没有观察到它自己的超时。`,
     skipped: (call) => `${call} 的超时没有测量。`,
     endedBefore: (call) => `测量在轮到 ${call} 之前就结束了。`,
     noIdle: (link) => `${link} 上没有观察到空闲连接，所以结果没有说明由谁关闭它们。`,

@@ -67,7 +67,7 @@ export function waterfallsOf(timeouts: Timeouts): Waterfall[] {
   const weightOf = ({ rows }: Waterfall): number =>
     rows.some(({ outlastsAtMs }) => outlastsAtMs !== null) ? 2 : Number(rows.some(({ isOpen }) => isOpen))
   return timeouts.requests
-    .filter(({ calls }) => calls.some((call) => figuresOf(timeouts, call)))
+    .filter(({ calls }) => calls.some((call) => figuresOf(timeouts, call)?.waits.answer))
     .map((request) => waterfallOf(request, timeouts))
     .toSorted((a, b) => weightOf(b) - weightOf(a))
 }

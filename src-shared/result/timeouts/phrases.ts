@@ -12,11 +12,14 @@ export function waitText({ ms, watched_ms: watchedMs }: Pick<Wait, 'ms' | 'watch
   return say.noneWithin(watchedMs - (watchedMs % (watchedMs < 2_000 ? 100 : 1_000)) || watchedMs)
 }
 
-/** Returns the longest wait for an answer on a link. Of several without a timeout, it is the one watched least. */
+/** Returns the longest wait for an answer on a link. Of several without a timeout, it is the one watched least, unless that was canceled. */
 export function linkWaitText({ timeout_ms: ms, calls }: LinkTimeouts): Message {
   if (ms === undefined) return say.noWait[calls[0]!.no_wait!]
-  const watchedMs = calls.flatMap(({ waits: { answer } }) => (answer?.ms === null ? answer.watched_ms : []))
-  return waitText({ ms, watched_ms: ms ?? Math.min(...watchedMs) })
+  const endless = calls.flatMap(({ waits: { answer } }) => (answer?.ms === null ? answer : []))
+  const watched = endless.some(({ seen }) => seen !== 'canceled')
+    ? endless.filter(({ seen }) => seen !== 'canceled')
+    : endless
+  return waitText({ ms, watched_ms: ms ?? Math.min(...watched.map(({ watched_ms }) => watched_ms)) })
 }
 
 type Counted = Pick<ComparableReaction, 'attempts' | 'cut_short' | 'opens_breaker'>

@@ -17,9 +17,7 @@ const retryPolicy = {
   backoffMultiplier: 2,
   retryableStatusCodes: ['UNAVAILABLE', 'RESOURCE_EXHAUSTED'],
 }
-const configured = (method) => ({
-  'grpc.service_config': JSON.stringify({ loadBalancingConfig: [], methodConfig: [{ name: [{}], ...method }] }),
-})
+const RETRYING = JSON.stringify({ loadBalancingConfig: [], methodConfig: [{ name: [{}], retryPolicy }] })
 
 const ROLES = {
   callee: () =>
@@ -49,8 +47,8 @@ const ROLES = {
     }
     serve({
       plain: get('plain'),
-      retrying: get('retrying', configured({ retryPolicy }), () => within(process.env.DEADLINE_MS)),
-      waiting: get('waiting', configured({ waitForReady: true, timeout: '1.2s' })),
+      retrying: get('retrying', { 'grpc.service_config': RETRYING }, () => within(process.env.DEADLINE_MS)),
+      waiting: get('waiting', {}, () => ({ ...within(1200), waitForReady: true })),
       pinging: get('pinging', { 'grpc.keepalive_time_ms': 1000, 'grpc.keepalive_timeout_ms': 500 }),
       ...Object.fromEntries(['passing', 'dropping', 'go_middle', 'python_middle'].map((name) => [name, through(name)])),
     })
@@ -64,10 +62,12 @@ function connect(name, options) {
     'grpc.enable_http_proxy': 0,
     ...options,
   })
-  return (method, callOptions = {}, left = undefined) =>
+  return (method, { waitForReady, ...callOptions } = {}, left = undefined) =>
     new Promise((resolve, reject) => {
       const done = (error) => (error ? reject(error) : resolve())
-      const call = client.makeUnaryRequest(`/shop.Items/${method}`, same, same, ITEM, callOptions, done)
+      // grpc-js ignores `waitForReady` in a service config.
+      const metadata = new grpc.Metadata({ waitForReady })
+      const call = client.makeUnaryRequest(`/shop.Items/${method}`, same, same, ITEM, metadata, callOptions, done)
       left?.addEventListener('abort', () => call.cancel())
     })
 }
