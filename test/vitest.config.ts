@@ -14,13 +14,20 @@ const here = (path: string): string => fileURLToPath(new URL(path, import.meta.u
  */
 const LONG = [
   'unit/raft/sim/mutants',
+  'integration/exports', // it compiles in the time that the others leave
   'integration/engine/toolkit',
   'integration/engine/help-promises',
   'integration/engine/scenarios',
+  'integration/engine/call-by-call',
+  'integration/engine/installed',
+  'integration/engine/languages',
   'integration/engine/stores',
   'integration/sim',
   'integration/engine/comparison',
   'integration/faults/power-cut',
+  'integration/engine/calls',
+  'integration/engine/what-was-written',
+  'integration/engine/drill-changes',
   'integration/engine/run',
   'integration/engine/third-parties',
 ].map((name) => `/test/${name}.test.ts`)

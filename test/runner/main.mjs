@@ -12,7 +12,7 @@ import { EXIT } from '../../src-main/setup/exit-codes.mjs'
 import { underRightNode } from '../../src-main/setup/node-version.mjs'
 import { hasDisplay } from '../../src-main/setup/packages.mjs'
 import { inRoot, root } from '../../src-main/setup/places.mjs'
-import { say } from '../../src-main/setup/say.mjs'
+import { lasted, say } from '../../src-main/setup/say.mjs'
 import { condaFolders } from './conda.mjs'
 import { kafkaFolder } from './kafka.mjs'
 import { prepare } from './prepare.mjs'
@@ -30,23 +30,37 @@ env['NODE_COMPILE_CACHE'] ??= inRoot('node_modules', '.cache', 'node') // the te
 const suites = findSuites(root)
 const [choice = 'everyday', ...words] = process.argv.slice(2)
 const { stages, files, paths, isWholeSuite } = choose()
-const results = await prepare(needs(), env)
-env['PATH'] = [env['PATH'], ...condaFolders(), join(kafkaFolder(), 'bin')].join(delimiter)
-
-// Until here, a signal simply ends this process, and with it the steps of the set-up.
 const stop = new AbortController()
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort())
+/** @type {string[]} */
+const durations = []
+const preparing = prepare(needs(), env).then((failures) => {
+  env['PATH'] = [env['PATH'], ...condaFolders(), join(kafkaFolder(), 'bin')].join(delimiter)
+  // Until here, a signal simply ends this process, and with it the steps of the set-up.
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, () => stop.abort())
+  return failures
+})
 
-const options = { checkout: root, env, paths, show: true, needsDisplay: !hasDisplay(), stop: stop.signal, log: say }
-results.push(...(await runStages(stages, options)))
+const ofStages = await runStages(stages, {
+  checkout: root,
+  env,
+  paths,
+  show: true,
+  needsDisplay: !hasDisplay(),
+  stop: stop.signal,
+  log: say,
+  // The unit tests of the long suite use nothing that is installed, so they run during its downloads.
+  before: async ({ level }) => void ((choice === 'long' && level === 'unit') || (await preparing)),
+  after: ({ projects }, beganMs) => durations.push(`${projects.join(' and ')} ${lasted(beganMs)}`),
+})
+const results = [...(await preparing), ...ofStages]
 if (stop.signal.aborted) process.exit(EXIT.canceled)
 if (isWholeSuite) results.push(...filesWithoutResult(files, results))
 
 const { details, problems, totals, exitCode } = conclusionOf(results)
-const closing = [...details, ...problems]
+const closing = [...(isWholeSuite ? [`${choice} suite: ${durations.join(', ')}`] : []), ...details, ...problems]
 for (const text of closing) say(text)
 if (isWholeSuite)
-  writeFileSync(inRoot('test-results', `${choice}-problems.log`), closing.map((text) => `${text}\n`).join(''))
+  writeFileSync(inRoot('test-results', `${choice}-closing.log`), closing.map((text) => `${text}\n`).join(''))
 process.stdout.write(totals)
 process.exitCode = exitCode
 

@@ -34,6 +34,8 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
  * @property {boolean} needsDisplay open windows on a virtual display
  * @property {AbortSignal} [stop]
  * @property {(line: string) => void} log
+ * @property {(stage: Stage) => Promise<void>} [before] is awaited before each stage
+ * @property {(stage: Stage, beganMs: number) => void} [after] is called after each stage
  */
 
 /** More failures than this have a common cause, so that repeating them is no use. */
@@ -122,10 +124,13 @@ export async function runStages(stages, options) {
   const orFailure = (name, results) => (results.length > 0 ? results : [{ name, state: 'failed', why: 'no test ran' }])
   const all = []
   for (const stage of stages) {
+    await options.before?.(stage)
     if (options.stop?.aborted) break
+    const beganMs = Date.now()
     const files = stage.besideEngine === undefined ? null : chosenFiles(stage.besideEngine, options)
     if (files?.length === 0) continue
     const results = (files && (await withoutEngine(files, options))) ?? (await runStage(stage, options))
+    options.after?.(stage, beganMs)
     all.push(...(options.paths.length > 0 ? results : orFailure(stage.projects.join(', '), results)))
   }
   return orFailure(options.paths.join(', '), all)
