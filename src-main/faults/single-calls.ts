@@ -16,7 +16,7 @@ export function hookCounts(
   relay: Pick<Relay, 'countsOf'>,
   id: string,
   proxies: readonly string[],
-): Required<HookCounts> {
+): Required<Omit<HookCounts, 'protocol'>> {
   const all = proxies.flatMap((proxy) => relay.countsOf(proxy).hooks[id] ?? [])
   const sum = (count: 'offered' | 'matched' | 'hit'): number => all.reduce((total, one) => total + one[count], 0)
   const others = [...new Set(all.flatMap((one) => one.others ?? []))]
@@ -28,8 +28,8 @@ function hookObserver(hook: CallHook): FaultObserver {
   return {
     withinMs: () => 1_000,
     isThere(observation) {
-      const evidence = linksOf(observation).flatMap(({ name, matched, hit }) =>
-        hit === 0 ? [] : [hook.evidence(name, hit, matched, observation.values)],
+      const evidence = linksOf(observation).flatMap(({ name, matched, hit, protocol }) =>
+        hit === 0 ? [] : [hook.evidence(name, hit, matched, observation.values, protocol)],
       )
       return evidence.length === 0 ? null : message.grammar.series(evidence)
     },

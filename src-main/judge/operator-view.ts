@@ -16,6 +16,7 @@ import {
   type Signal,
   signals,
 } from './diagnosis/observed'
+import { isSubscription } from './links/seen'
 import type { Good } from './requests'
 import type { TimedProbe, TimedRun } from './timed-run'
 
@@ -78,6 +79,7 @@ function* seenOnLinks({ calls }: TimedRun): Iterable<ObservedCall> {
   for (const call of calls) {
     const { link, atMs, tookMs, ending, request } = call
     if (ending === 'sent' || call.isPushed || (call.kind === 'delivery' && ending === 'answered')) continue
+    if ((call.isStreaming && ending !== 'cut' && !isErrorAnswer(call)) || isSubscription(call)) continue
     const isAnswer = ending === 'answered' || ending === 'injected'
     const seen = isAnswer ? (isErrorAnswer(call) ? 'error' : 'answer') : ending
     yield { link, atMs, tookMs, isRead: request !== undefined, ending: seen }

@@ -11,7 +11,7 @@ import { routeMatcher } from '@shared/protocols/route'
 import { statementMatcher } from '@shared/protocols/statement'
 import type { FaultValues } from '@shared/plan/plan'
 import { callName, namesFor } from '@shared/protocols/call-name'
-import type { ProtocolTraits } from '@shared/protocols/protocols'
+import type { ProtocolName, ProtocolTraits } from '@shared/protocols/protocols'
 import { seededRandom } from '@shared/stats/random'
 import type { HookCounts } from './messages'
 
@@ -22,6 +22,8 @@ export type TapHook = Pick<CallHook, 'before' | 'act'>
 export interface Candidate {
   call: OfferedCall
   namedBy: ProtocolTraits['namedBy']
+  /** only on a connection that may carry several */
+  protocol?: ProtocolName
   isLogin: boolean
   /** no answer is due, so a fault on answers doesn't count the call */
   isOneWay?: boolean
@@ -189,7 +191,12 @@ function actionOf({ hook, values }: ActiveHook, { call, allows }: Candidate): Ca
 }
 
 /** Counts a call that fits a fault, and returns the hit if the fault chooses it. */
-function decide(one: ActiveHook, { isLogin }: Candidate, action: CallAction | null, isTurn: boolean): HookHit | null {
+function decide(
+  one: ActiveHook,
+  { isLogin, protocol }: Candidate,
+  action: CallAction | null,
+  isTurn: boolean,
+): HookHit | null {
   const { id, hook, counts } = one
   if (action === null && isLogin) return null
   if (counts.offered++ === 0) delete counts.others
@@ -197,6 +204,7 @@ function decide(one: ActiveHook, { isLogin }: Candidate, action: CallAction | nu
   counts.matched++
   if (!(one.isTurn ? isTurn : one.isDrawn())) return null
   counts.hit++
+  if (protocol) counts.protocol = protocol
   let { onHit } = one
   const carriedOut = (): void => {
     const tell = onHit

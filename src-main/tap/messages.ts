@@ -2,7 +2,7 @@
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { ClosingReason } from '@shared/run/figures/interventions'
 import type { IdleConnection, LinkCall, LinkTraffic } from '@shared/run/records/calls'
-import type { Speaks } from '@shared/protocols/protocols'
+import type { ProtocolName, Speaks } from '@shared/protocols/protocols'
 import type { WaitingCall } from './filter'
 import type { GateState } from './relay/gate'
 
@@ -154,6 +154,8 @@ export interface RouteCounts {
 
 /** What one fault on single calls has done. Each count is a part of the one before it. */
 export interface HookCounts {
+  /** of the latest call that was hit, if its connection may carry several */
+  protocol?: ProtocolName
   /** calls that fit its `route` or `statement`, and that its hook has seen */
   offered: number
   /** those for which the hook had an action */

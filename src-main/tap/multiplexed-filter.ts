@@ -170,9 +170,9 @@ export class MultiplexedFilter implements Filter {
 
   private answerEnded(call: StreamedCall, answer: Answer, ending: 'answered' | 'cut'): void {
     if (call.delayed) return void call.delayed.push(() => this.answerEnded(call, answer, ending))
-    call.isAnswered = true
+    call.isAnswered = ending === 'answered'
     if (call.taken) {
-      call.taken.answer = { ...call.taken.answer, ...answer }
+      if (call.isAnswered) call.taken.answer = { ...call.taken.answer, ...answer }
       return this.act(call)
     }
     // At the deadline both sides end the stream, and it is chance which one is first.
@@ -186,6 +186,7 @@ export class MultiplexedFilter implements Filter {
     return {
       call: { name: request.name, status: answer?.status ?? null },
       namedBy: this.protocol.traits.namedBy,
+      protocol: request.protocol,
       isLogin: false,
       isEmpty: false,
       allows: (action: CallAction) => action.kind !== 'error' || request.canFailWith(action),
@@ -236,7 +237,7 @@ export class MultiplexedFilter implements Filter {
 /** Marks a call as streaming if one of its sides has kept the stream open. A fault's own doing doesn't count. */
 function noteStreaming(call: StreamedCall): StreamedCall {
   const sinceMs = call.isSent ? (call.hit ? undefined : call.head?.afterMs) : 0
-  if (call.request.kind === 'opaque' && sinceMs !== undefined && msSince(call.atNs) - sinceMs >= STREAMING_AFTER_MS)
+  if (call.request.mayStream && sinceMs !== undefined && msSince(call.atNs) - sinceMs >= STREAMING_AFTER_MS)
     call.request.isStreaming = true
   return call
 }

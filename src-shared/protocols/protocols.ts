@@ -2,6 +2,7 @@
  * The protocols whose calls the tap can read, and what each declares about itself. Code above the tap asks for one of
  * these traits, or reads the record of a call. It never compares the name of a protocol.
  */
+import { codeOfStatus } from './grpc'
 
 export const PROTOCOLS = ['http', 'grpc', 'postgresql', 'mysql', 'redis', 'mongodb', 'amqp'] as const
 export type ProtocolName = (typeof PROTOCOLS)[number]
@@ -191,6 +192,10 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
 
 /** Returns the traits of a protocol. One that is not known has none. */
 export const traitsOf = (protocol: Speaks | null | undefined): ProtocolTraits => TRAITS[protocol ?? 'tcp']
+
+/** Returns a status as the users of a protocol know it: `503`, or `UNAVAILABLE`. */
+export const statusName = (protocol: Speaks | null | undefined, status: number): string =>
+  traitsOf(protocol).namesStatuses ? codeOfStatus(status) : String(status)
 
 export const protocolsWith = (hasTrait: (traits: ProtocolTraits) => boolean): ProtocolName[] =>
   PROTOCOLS.filter((protocol) => hasTrait(TRAITS[protocol]))

@@ -1,12 +1,12 @@
 /** The experiments in which a dependency runs, but its answers or its connections are bad. */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/yaml/units'
-import { traitsOf } from '@shared/protocols/protocols'
+import { statusName, traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { duringFault } from '../judged'
 import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'
 import { callsTo, without } from './dependencies'
-import { areOnlyFeeds, beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn } from './earlier'
+import { areOnlyFeeds, beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn, protocolTo } from './earlier'
 import { always } from './expectations'
 import {
   type Experiment,
@@ -56,13 +56,13 @@ const deadConnections: Choice = (subject, seen) => {
 }
 
 /** A caller may pass the error on, or wait and try again. Waiting makes its users late, so their requests are not judged. */
-const throttled: Choice = (subject) => {
+const throttled: Choice = (subject, seen) => {
   const { service, inbound } = subject
   if (!traitsOf(service.speaks).hasStatuses) return null
   const keys = { fault: 'http-error', status: '429', retryAfter: formatDuration(RETRY_AFTER_MS) }
   return {
     ...on(subject, 'throttled', keys),
-    name: say.throttled(service.name),
+    name: (traitsOf(protocolTo(subject, seen)).namesStatuses ? say.pushesBack : say.throttled)(service.name),
     lengthMs: () => 2 * RETRY_AFTER_MS,
     expect: (trial) => [...always(trial), ...noEarlyRetries(inbound, trial), ...noStorms(service.name, false, trial)],
   }
@@ -104,6 +104,8 @@ const garbled: Choice = (subject, seen) => {
   const { name, speaks, calls, isBalanced } = subject.service
   const isProxied = subject.plan.cluster.services.some((one) => one.isStock && one.calls.includes(name))
   if (!traitsOf(speaks).hasStatuses || calls.length > 0 || isBalanced || isProxied) return null
+  // No caller can tell the made-up success of gRPC, an empty message, from a real one.
+  if (traitsOf(protocolTo(subject, seen)).namesStatuses) return null
   const after = [`${name}-failing`]
   const experiment = { ...on(subject, 'garbled', { fault: 'lost-answer', as: '200' }, after), name: say.garbled(name) }
   return beyond(firstRuns(after, seen) ?? [], experiment)
@@ -119,7 +121,7 @@ const prolonged: Choice = (subject, seen) => {
   if (!traitsOf(service.speaks).hasStatuses || !inUse(inbound, seen).some(isRare)) return null
   return beyond(earlier, {
     ...on(subject, 'prolonged', { fault: 'http-error', status: '503' }, after),
-    name: say.prolonged(service.name, PROLONGED_MS),
+    name: say.prolonged(service.name, PROLONGED_MS, statusName(protocolTo(subject, seen), 503)),
     lengthMs: () => PROLONGED_MS,
   })
 }

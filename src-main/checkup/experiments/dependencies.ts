@@ -1,10 +1,11 @@
 /** The experiments that break a service as a whole for those that call it. */
 import { message } from '@shared/languages/message'
 import { httpLinks } from '@shared/plan/capabilities'
+import { statusName } from '@shared/protocols/protocols'
 import { needsOf, promisesOf } from '../base-plan'
 import { noStorms } from './call-limits'
 import type { Terms } from './demands'
-import { areOnlyFeeds, linkIn } from './earlier'
+import { areOnlyFeeds, linkIn, protocolTo } from './earlier'
 import { always, atMost, leastGood, shortOutages } from './expectations'
 import type { Written } from './metrics'
 import { type Experiment, type Family, single, type Subject, type TimedExperiment } from './experiment'
@@ -41,7 +42,9 @@ export const asDependency: Family = (subject, seen) => {
       name:
         kind === 'slow'
           ? say.ofDependency.delayed(name, SLOW_CALL_MS)
-          : say.ofDependency[kind === 'failing' && !speaksHttp ? 'resetting' : kind](name),
+          : kind === 'failing' && speaksHttp
+            ? say.ofDependency.failing(name, statusName(protocolTo(subject, seen), 503))
+            : say.ofDependency[kind === 'failing' ? 'resetting' : kind](name),
       kind,
       service: name,
       ...without(name, kind === 'down' || kind === 'silent'),

@@ -1,8 +1,9 @@
 /** What earlier runs of a check-up have shown about links and requests. Later experiments are chosen and sized by it. */
+import type { Speaks } from '@shared/protocols/protocols'
 import type { LinkPeriod, LinkResult } from '@shared/run/figures/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedPeriod } from '../judged'
-import type { Experiment, EarlierResults } from './experiment'
+import type { Experiment, EarlierResults, Subject } from './experiment'
 
 /**
  * Returns the first usable run of each of these experiments that has one; null = one of them is not over yet. Later runs
@@ -21,6 +22,10 @@ export const linkDuring = (report: Report | undefined, link: string): LinkPeriod
 /** Returns those of the links that requests use without a fault; all of them, as long as that is not known. */
 export const inUse = (links: readonly string[], { control }: EarlierResults): string[] =>
   links.filter((link) => !control?.unused_links?.includes(link))
+
+/** Returns the protocol of the calls to a service, as the run without faults has seen it, or else as it is described. */
+export const protocolTo = ({ inbound, service }: Subject, { control }: EarlierResults): Speaks =>
+  inbound.flatMap((link) => linkIn(control, link)?.protocol ?? [])[0] ?? service.speaks
 
 /** Whether the links in use carry only feeds. No fault on single calls can act on them. */
 export function areOnlyFeeds(links: readonly string[], seen: EarlierResults): boolean {

@@ -81,7 +81,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
         unusual: [] as SeenLink['unusual'],
         errors: new Map<string, number[]>(),
         statements: new Map<string, number[]>(),
-        protocols: new Set<ProtocolName>(),
+        protocols: new Map<ProtocolName, number>(),
         pushes: new Pushes(),
       }
       return [link, { ...times, ...others, clocks, isBackground: backgroundTest(clocks, presence) }]
@@ -93,7 +93,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     if (own === undefined) continue
     const { atMs, tookMs, ending, request, error, protocol, kind } = call
     own.pushes.addCall(call, atMs)
-    if (protocol) own.protocols.add(protocol)
+    if (protocol) own.protocols.set(protocol, (own.protocols.get(protocol) ?? 0) + 1)
     if ((call.isChanging || kind === 'opaque') && !own.clocks.has(request!)) {
       own.changes.push(atMs)
       if (wasDelivered(call)) own.delivered.push(atMs)
@@ -110,7 +110,9 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     }
     const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call)) && !isNotice
     const isUnusual =
-      isAwaited(call) && (ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && kind !== 'delivery'))
+      isAwaited(call) &&
+      !isSubscription(call) &&
+      (ending === 'given-up' || ending === 'cut' || (tookMs >= LONG_MS && kind !== 'delivery'))
     const isError = error !== undefined && error !== SKIPPED
     if (!isFailure && !isUnusual && !isError) continue
     const countedMs = countedAt({ fromMs: atMs, toMs: atMs + tookMs }, isFailure || ending === 'given-up', around.hits)
@@ -127,7 +129,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     const own = found.get(link)!
     const { all, failed, background, clocks, unusual, errors, statements, protocols, pushes } = own
     const traffic = run.traffic.filter((reading) => reading.link === link)
-    const protocol = protocolOf(called, [...protocols], traffic)
+    const protocol = protocolOf(called, protocols, traffic)
     const counted = (timesMs: number[]): Float64Array => ascending(protocol ? timesMs : [])
     return {
       link,
@@ -155,6 +157,10 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
 }
 
 /** Of a call without an answer, the lab knows only that it has passed it on. */
+/** A stream on which nothing comes looks like any call, except that it is open for the whole run and has no deadline. */
+export const isSubscription = ({ kind, ending, atMs, deadlineMs, fault }: TimedCall): boolean =>
+  kind === 'opaque' && ending === 'open' && atMs < 0 && deadlineMs === undefined && fault === undefined
+
 function wasDelivered(call: TimedCall): boolean {
   if (call.ending === 'sent') return !call.isWithheld
   const answer = serviceAnswerOf(call)
@@ -167,16 +173,21 @@ function addTo(timesMs: Map<string, number[]>, key: string, ms: number): void {
 
 /**
  * Returns the protocol whose calls stand for a link. Where the description names none, that needs all of its data to be
- * read: the calls to a broker's HTTP API say nothing about its messages.
+ * read: the calls to a broker's HTTP API say nothing about its messages. An application may get gRPC beside plain HTTP.
+ * All these calls count, under the name of the commoner protocol.
  *
- * @param seen the protocols of the recorded calls
+ * @param counts the recorded calls, by protocol
  */
 function protocolOf(
   { speaks }: PlanService,
-  seen: readonly ProtocolName[],
+  counts: ReadonlyMap<ProtocolName, number>,
   traffic: readonly TimedTraffic[],
 ): ProtocolName | null {
-  if (speaks === 'tcp') return seen.length === 1 && !traffic.some(({ unread }) => unread) ? seen[0]! : null
+  const seen = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!)
+  const isApplication = seen.length > 0 && seen.every((protocol) => traitsOf(protocol).callsApplication)
+  if (speaks === 'tcp')
+    return (seen.length === 1 || isApplication) && !traffic.some(({ unread }) => unread) ? seen[0]! : null
+  if (isApplication && traitsOf(speaks).callsApplication) return seen[0]!
   return seen.length > 0 || !traffic.some(({ sentBytes }) => sentBytes > 0) ? speaks : null
 }
 

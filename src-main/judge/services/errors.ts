@@ -1,5 +1,6 @@
 /** Finds the errors that services answered and logged, if these were new since the baseline. */
 import { findFault } from '@shared/plan/faults'
+import { traitsOf } from '@shared/protocols/protocols'
 import { isIn } from '@shared/run/figures/fault-spans'
 import { endsOf } from '@shared/run/figures/impact'
 import { newLinesIn } from '@shared/run/figures/new-lines'
@@ -32,10 +33,10 @@ export function answersToUsers(context: ServicesContext): ServiceFact[] {
 export const answersToCallers = (context: ServicesContext): ServiceFact[] =>
   [...context.calls].flatMap(([link, { errors }]) => {
     const [caller, service] = endsOf(link)
-    const answers = errors.map(({ atMs, request, status, error }) => ({
+    const answers = errors.map(({ atMs, request, status, error, protocol }) => ({
       atMs,
       request: request!,
-      error: error ? `${status} with ${error}` : String(status),
+      error: !error ? String(status) : traitsOf(protocol).namesStatuses ? error : `${status} with ${error}`,
     }))
     return commonest({ service, caller }, answers, context)
   })

@@ -12,7 +12,7 @@ export interface OpenTimes {
 
 export interface HttpCalls extends OpenTimes {
   /** without those that a fault made up */
-  errors: Pick<TimedCall, 'atMs' | 'request' | 'status' | 'error'>[]
+  errors: Pick<TimedCall, 'atMs' | 'request' | 'status' | 'error' | 'protocol'>[]
 }
 
 /** Includes health checks. */
@@ -22,13 +22,13 @@ export function httpCallsOf(links: readonly SeenLink[], { calls }: TimedRun): Ma
       .filter(({ traits }) => traits.callsApplication)
       .map(({ link }) => [link, { starts: [] as number[], ends: [] as number[], errors: [] as HttpCalls['errors'] }]),
   )
-  for (const { link, atMs, tookMs, ending, request, status = 0, error } of found.size > 0 ? calls : []) {
+  for (const { link, atMs, tookMs, ending, request, status = 0, error, protocol } of found.size > 0 ? calls : []) {
     const own = found.get(link)
     if (own === undefined || request === undefined) continue
     own.starts.push(atMs)
     own.ends.push(atMs + tookMs)
     if (ending === 'answered' && meantStatus({ status, error }) >= 400)
-      own.errors.push({ atMs: atMs + tookMs, request, status, ...(error && { error }) })
+      own.errors.push({ atMs: atMs + tookMs, request, status, ...(error && { error }), ...(protocol && { protocol }) })
   }
   return new Map(
     [...found].map(([link, { starts, ends, errors }]) => [

@@ -17,6 +17,8 @@ export interface MultiplexedProtocol extends Pick<Protocol, 'traits' | 'waitsOnl
 /** Calls of several protocols may share a connection. */
 export interface StreamRequest extends Request {
   protocol: ProtocolName
+  /** its protocol has calls that are streams of messages, and doesn't say which */
+  mayStream?: boolean
   /** whether its protocol has this error */
   canFailWith(error: CallError): boolean
 }

@@ -52,14 +52,20 @@ const onLink = (from: string, to: string, called: Service): Action[] => [
 
 /** Returns the faults on single calls. There are none for a service whose protocol isn't declared. */
 function errors(target: string, { speaks }: Service): Action[] {
-  const { namedBy, hasStatuses, errorFault } = traitsOf(speaks)
+  const { namedBy, hasStatuses, namesStatuses, errorFault } = traitsOf(speaks)
   if (namedBy === null) return []
-  const ofProtocol: Action[] = hasStatuses
+  const ofStatuses: Action[] = namesStatuses
     ? [
+        { label: 'allUnavailable', fault: 'grpc-error', target, values: { code: 'UNAVAILABLE' } },
+        { label: 'someInternal', fault: 'grpc-error', target, values: { code: 'INTERNAL', share: '20%' } },
+      ]
+    : [
         { label: 'allErrors', fault: 'http-error', target, values: { status: '503' } },
         { label: 'someErrors', fault: 'http-error', target, values: { status: '500', share: '20%' } },
         { label: 'throttle', fault: 'http-error', target, values: { status: '429', retryAfter: '2s' } },
       ]
+  const ofProtocol: Action[] = hasStatuses
+    ? ofStatuses
     : errorFault === 'broker-error'
       ? [
           { label: 'refuseMessages', fault: errorFault, target, values: { error: 'nack', share: '20%' } },

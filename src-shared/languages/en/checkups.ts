@@ -76,7 +76,7 @@ export const checkups = {
       down: (service: string) => `${service} is down`,
       silent: (service: string) => `${service} doesn’t answer`,
       delayed: (service: string, ms: number) => `${service} answers ${duration(ms)} later`,
-      failing: (service: string) => `${service} answers 503`,
+      failing: (service: string, status = '503') => `${service} answers ${status}`,
       resetting: (service: string) => `${service} resets connections`,
     },
     dies: (node: string) => `${node} crashes`,

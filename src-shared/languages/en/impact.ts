@@ -105,7 +105,7 @@ export const impact = {
       errors: 'Error codes',
     },
     unseenAttempts: { hanging: 'hung', refused: 'refused' },
-    note: 'Failed: the answer had the status 5xx or 429, a database refused a login or could not do its work, or the other side closed the connection. Given up: the caller closed it. A timeout is named only if the caller gave up after about the same time again and again, while its own clients were still waiting. Where none is named, the caller may have one that the run didn’t reach.',
+    note: 'Failed: the answer had the status 5xx or 429 or a matching code of gRPC, a database refused a login or could not do its work, or the other side closed the connection. Given up: the caller closed it, or canceled the call. A timeout is named only if the caller gave up after about the same time again and again, while its own clients were still waiting. Where none is named, the caller may have one that the run didn’t reach.',
     charts: { calls: 'Calls', bytes: 'Bytes sent' },
     chartCaption: 'per request',
     seriesPer: (link: string, names: readonly string[]) => `${link} per ${listed(names, 'or')}`,

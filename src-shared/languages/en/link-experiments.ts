@@ -9,10 +9,11 @@ export const linkExperiments = {
   names: {
     deadConnections: (service: string) => `The connections to ${service} die silently`,
     throttled: (service: string) => `${service} answers 429 with Retry-After`,
+    pushesBack: (service: string) => `${service} answers RESOURCE_EXHAUSTED with a retry pushback`,
     stalled: (service: string) => `${service} stalls in the middle of its answers`,
     cutShort: (service: string) => `${service} cuts its answers short`,
     garbled: (service: string) => `${service} answers 200 with an error in the body`,
-    prolonged: (service: string, ms: number) => `${service} answers 503 for ${duration(ms)}`,
+    prolonged: (service: string, ms: number, status = '503') => `${service} answers ${status} for ${duration(ms)}`,
     deadlocks: (service: string) => `${service} reports deadlocks`,
     refusesMessages: (service: string) => `${service} refuses messages`,
     loading: (service: string) => `${service} answers LOADING`,

@@ -152,7 +152,7 @@ export const weaknesses = {
     'aborted-transaction': 'Roll back after each error, or close the connection, before it returns to the pool.',
     stampede: 'Let concurrent misses of one key share one query, and limit the queries that refill the cache.',
     'reconnect-storm': 'Pause between attempts to connect, with a growing backoff and jitter, and limit their number.',
-    'retry-after-ignored': 'After a 429, wait for as long as Retry-After says, or pass the error on.',
+    'retry-after-ignored': 'Wait for as long as Retry-After or gRPC’s retry pushback says, or pass the error on.',
     'head-only-timeout': 'Use a deadline that lasts until the body has been read, not only until the headers arrive.',
     'unprotected-fallback': 'Give the fallback a timeout and a limit of its own, as for the call that it replaces.',
     'inner-timeout':

@@ -62,7 +62,7 @@ export const checkups: typeof en.checkups = {
       down: (service) => `${service} 宕机`,
       silent: (service) => `${service} 无响应`,
       delayed: (service, ms) => `${service} 慢 ${duration(ms)}`,
-      failing: (service) => `${service} 返回 503`,
+      failing: (service, status = '503') => `${service} 返回 ${status}`,
       resetting: (service) => `${service} 重置连接`,
     },
     dies: (node) => `${node} 崩溃`,

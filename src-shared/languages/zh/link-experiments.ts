@@ -10,10 +10,11 @@ export const linkExperiments: typeof en.linkExperiments = {
   names: {
     deadConnections: (service) => `到 ${service} 的连接假死`,
     throttled: (service) => `${service} 返回带 Retry-After 的 429`,
+    pushesBack: (service) => `${service} 返回 RESOURCE_EXHAUSTED，并要求推迟重试`,
     stalled: (service) => `${service} 的响应发到一半卡住`,
     cutShort: (service) => `${service} 的响应被截断`,
     garbled: (service) => `${service} 返回 200，响应体却是错误消息`,
-    prolonged: (service, ms) => `${service} 持续 ${duration(ms)} 返回 503`,
+    prolonged: (service, ms, status = '503') => `${service} 持续 ${duration(ms)} 返回 ${status}`,
     deadlocks: (service) => `${service} 报死锁`,
     refusesMessages: (service) => `${service} 拒绝消息`,
     loading: (service) => `${service} 返回 LOADING`,

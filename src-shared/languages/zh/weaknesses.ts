@@ -115,7 +115,7 @@ export const weaknesses: typeof en.weaknesses = {
     'aborted-transaction': '每次出错后先回滚或关闭连接，再把它还给连接池。',
     stampede: '让同一个键的并发未命中共用一次查询，并限制回填缓存的查询数量。',
     'reconnect-storm': '重连之间要暂停，使用递增的退避和抖动，并限制次数。',
-    'retry-after-ignored': '收到 429 后按 Retry-After 等待，或者把错误向上传递。',
+    'retry-after-ignored': '按 Retry-After 或 gRPC 要求的推迟时间等待，或者把错误向上传递。',
     'head-only-timeout': '截止时间要一直覆盖到读完响应体，而不是只到收到响应头。',
     'unprotected-fallback': '像对待主调用一样，为备用调用设置自己的超时和并发限制。',
     'inner-timeout': '每一层的超时（含全部重试）都要短于上游的超时；或者传递截止时间，并在请求取消时取消调用。',

@@ -33,7 +33,7 @@ export interface CallHook<V = FaultValues> {
   /** Returns whether it can do this in a protocol; absent = in all that the tap reads. */
   worksIn?(protocol: ProtocolTraits, values: V): boolean
   /** Returns the evidence that the fault acts on a link: it has hit `hit` of the `matched` calls. */
-  evidence(link: string, hit: number, matched: number, values: V): Message
+  evidence(link: string, hit: number, matched: number, values: V, protocol?: ProtocolName): Message
   /** the name of its measured size, which is the share of calls that it has hit */
   sizeName: Message
 }

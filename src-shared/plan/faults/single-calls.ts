@@ -1,7 +1,7 @@
 /** Faults on single calls between services. Each has a hook, from which the tap and its observer follow. */
 import { message } from '../../languages/message'
 import { GRPC_CODES, statusOfCode } from '../../protocols/grpc'
-import { BROKER_ERRORS, DATABASE_ERRORS } from '../../protocols/protocols'
+import { BROKER_ERRORS, DATABASE_ERRORS, statusName } from '../../protocols/protocols'
 import { choice, duration, integer, optional } from '../../yaml/field'
 import type { Call, DrawnTarget } from '../schedule'
 import { serviceOf } from '../topology/services'
@@ -81,7 +81,8 @@ export const singleCallFaults = {
       before: 'request',
       act: ({ status, retryAfter }) => ({ kind: 'error', status, retryAfterMs: retryAfter }),
       worksIn: ({ hasStatuses }) => hasStatuses,
-      evidence: (link, hit, matched, { status }) => effects.answered(link, hit, matched, status),
+      evidence: (link, hit, matched, { status }, protocol) =>
+        effects.answered(link, hit, matched, statusName(protocol, status)),
       sizeName: effects.errorShare,
     },
   }),

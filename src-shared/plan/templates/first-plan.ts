@@ -97,7 +97,9 @@ function faultsOfDependencies(called: readonly PlanService[], services: readonly
         ? `fault: crash, target: ${isLed ? 'leader' : name}`
         : `fault: partition, mode: refuse, target: ${asYaml(link)}`
     const hangs = { id: `${name}-hangs`, fault: `fault: partition, mode: stall, target: ${asYaml(link)}` }
-    const errors = { id: `${name}-503`, fault: `fault: http-error, status: 503, target: ${asYaml(link)}` }
+    const errors = traitsOf(speaks).namesStatuses
+      ? { id: `${name}-unavailable`, fault: `fault: grpc-error, code: UNAVAILABLE, target: ${asYaml(link)}` }
+      : { id: `${name}-503`, fault: `fault: http-error, status: 503, target: ${asYaml(link)}` }
     return [
       { id: `${name}-slow`, fault: `fault: latency, latency: ${SLOW_MS}ms, target: ${asYaml(link)}` },
       { id: `${name}-down`, fault: down },

@@ -1,5 +1,6 @@
 /** The facts of each fault that took effect. Times are in ms since load start. */
 import { type Fault, findFault } from '../../plan/faults'
+import { statusName } from '../../protocols/protocols'
 import type { BadRequests } from '../../run/figures/bad-requests'
 import { type FaultSpan, faultSpans, isIn } from '../../run/figures/fault-spans'
 import type { LinkPeriod, LinkResult, RequestImpact } from '../../run/figures/impact'
@@ -23,6 +24,8 @@ export interface FaultFacts {
   /** the delay that it added, and that delay or else the HTTP status that it answered with; as the plan writes them */
   delay: string | undefined
   size: string | undefined
+  /** that status as the callers got it: `503`, or in gRPC `UNAVAILABLE` */
+  status: string | undefined
   /** one of its targets was the leader */
   isOnLeader: boolean
   /** the first other node that became the leader while the fault was in force on the leader */
@@ -55,10 +58,12 @@ export function listFaultFacts(model: FactSource): FaultFacts[] {
     const delay = valueOf('latency', 'spike')
     const leader = record?.targets.find(({ role }) => role === 'leader')?.name
     const span = spans.find(isOwn)
+    const written = valueOf('status')
+    const status = written && statusName(protocolTo(record!.target, report.links ?? []), Number(written))
     return {
-      ...{ id, result, record, ...force, span, delay },
+      ...{ id, result, record, ...force, span, delay, status },
       definition: findFault(result.fault),
-      size: delay ?? valueOf('status'),
+      size: delay ?? status ?? valueOf('code'),
       isOnLeader: leader !== undefined,
       newLeader: leader && findNewLeader(leader, force, timeline),
       hasMissedExpectation: missed.some((entry) => isOfEntry(id, entry)),
@@ -94,4 +99,11 @@ function listBadGroups(id: string, span: Interval | undefined, model: FactSource
       .map((own) => ({ op, reason, ...own, isEarlier: bins.some(([bin]) => isJustBefore(bin)) })),
   )
   return groups?.toSorted((a, b) => b.requests - a.requests) ?? null
+}
+
+/** Returns the protocol of the calls to a fault's target, such as `web->pay`, `pay` or the replica `pay2`. */
+function protocolTo(target: string, links: readonly LinkResult[]): LinkResult['protocol'] {
+  const called = target.split('>').at(-1)!.trim()
+  const linkTo = (name: string) => links.find(({ link }) => link.endsWith(`->${name}`))
+  return (linkTo(called) ?? linkTo(called.slice(0, -1)))?.protocol
 }

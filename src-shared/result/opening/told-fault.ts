@@ -13,10 +13,11 @@ const NAMED_MAX = 3
 /** It takes a moment to apply and undo a fault, so its length is rounded to this. */
 const LENGTH_STEP_MS = 100
 
-export function toldFault({ result, record, definition, fromMs, toMs }: FaultFacts): Message {
+export function toldFault({ result, record, definition, fromMs, toMs, status }: FaultFacts): Message {
   if (!record || !definition || isIncomplete(record, definition))
     return say.unknown(result.fault, named(result.targets))
   const values = Object.fromEntries(record.parameters.map(({ name, value }) => [name, spaced(value)]))
+  if (status !== undefined) values.status = status
   // The targets of a run that was judged from elsewhere are known only as its plan has them.
   const isDrawn = result.targets.length !== 1 || result.targets[0] !== record.target || /^[\w.-]+$/.test(record.target)
   const names = record.targets.map(({ name, role }) => (role === 'leader' ? say.leader(name) : name))

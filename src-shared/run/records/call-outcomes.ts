@@ -5,10 +5,11 @@ import { traitsOf } from '../../protocols/protocols'
 
 /**
  * Whether the caller has waited for an answer. Only then does the duration say how quick the called service was, and an
- * end without an answer that the caller has timed out. On a pushed call, the time is the caller's own work.
+ * end without an answer that the caller has timed out. On a pushed call, the time is the caller's own work. A
+ * stream of messages lasts for as long as both sides like, unless a fault holds it.
  */
-export const isAwaited = ({ isPushed, ending }: Pick<LinkCall, 'isPushed' | 'ending'>): boolean =>
-  !isPushed && ending !== 'sent'
+export const isAwaited = (call: Pick<LinkCall, 'isPushed' | 'ending' | 'isStreaming' | 'fault'>): boolean =>
+  !call.isPushed && call.ending !== 'sent' && (!call.isStreaming || call.fault !== undefined)
 
 /** Whether the answer says that the called service could not do its work. Others, such as 404, are its answer. */
 export function isErrorAnswer(call: Omit<LinkCall, 'atNs'>): boolean {
@@ -23,8 +24,11 @@ export function isErrorAnswer(call: Omit<LinkCall, 'atNs'>): boolean {
  * Returns what the called service has answered, whether or not the caller got it. Null = no answer was seen, so a call
  * that has arrived may or may not have acted.
  */
-export function serviceAnswerOf(call: Pick<LinkCall, 'ending' | 'lostAnswer' | keyof CallAnswer>): CallAnswer | null {
+export function serviceAnswerOf(
+  call: Pick<LinkCall, 'ending' | 'lostAnswer' | 'protocol' | keyof CallAnswer>,
+): CallAnswer | null {
   // The head of an HTTP answer has its status, but a statement can still fail after its first rows.
-  const isSeen = call.ending === 'answered' || (call.ending !== 'injected' && (call.status ?? call.error) !== undefined)
+  const shown = traitsOf(call.protocol).hasStatuses ? call.status : (call.status ?? call.error)
+  const isSeen = call.ending === 'answered' || (call.ending !== 'injected' && shown !== undefined)
   return call.lostAnswer ?? (isSeen ? call : null)
 }

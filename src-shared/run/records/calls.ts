@@ -153,7 +153,7 @@ export interface IdleConnection {
   closedBy?: Side
 }
 
-/** `other`: a protocol that the tap doesn't know, such as HTTP/2 or AMQP */
+/** `other`: a protocol that the tap doesn't know, such as Kafka's */
 export type UnreadReason = 'tls' | 'other'
 
 /** A longer `request` is shortened before it is stored. */

@@ -8,7 +8,7 @@ import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { UnreadReason } from '@shared/run/records/calls'
 import type { FilteredCall } from '../../../src-main/tap/filter'
 import { ActiveHooks } from '../../../src-main/tap/hooks'
-import { protocols } from '../../../src-main/tap/protocols'
+import { type Expected, expectedOf } from '../../../src-main/tap/protocols'
 import type { AnyProtocol as Protocol } from '../../../src-main/tap/protocols/two-way'
 import { RecognizingFilter } from '../../../src-main/tap/recognizing-filter'
 import '../../seed'
@@ -56,7 +56,7 @@ interface Playing {
 
 /** Passes a conversation through the filters of one connection. */
 export function play(
-  expected: readonly Protocol[],
+  expected: readonly Protocol[] | Expected,
   turns: Iterable<Turn>,
   { sizes = [Infinity], isHolding = false, isKept = true, fault }: Playing = {},
 ) {
@@ -69,7 +69,7 @@ export function play(
   const hooks = new ActiveHooks('web-db')
   if (fault) hooks.add('f', faultOf(fault.fault).hook!, { ...fault, seed: 1 }, { tally: { calls: 0 } })
   const filter = new RecognizingFilter(
-    { protocols: expected },
+    'protocols' in expected ? expected : { protocols: expected },
     {
       toService: (chunk) => isKept && passed.caller.push(chunk),
       toCaller: (chunk) => isKept && passed.service.push(chunk),
@@ -101,11 +101,12 @@ export function play(
 const RETAINED_BYTES_MAX = 16 * 2 ** 20
 
 /** Declares the tests. */
-export function itReads(protocol: Protocol, { scripts, floods }: Specimens): void {
+export function itReads(protocol: Protocol | Expected, { scripts, floods }: Specimens): void {
+  const declared = 'protocols' in protocol ? protocol : [protocol]
   const sizes = fc.array(fc.oneof(fc.integer({ min: 1, max: 8 }), fc.integer({ min: 1, max: 300 })), { minLength: 1 })
   const splits = fc.record({ sizes, isHolding: fc.boolean() })
   /** declared, or to be recognized */
-  const expected = fc.boolean().map((isDeclared) => (isDeclared ? [protocol] : protocols))
+  const expected = fc.boolean().map((isDeclared) => (isDeclared ? declared : expectedOf('tcp')))
 
   it('any split of the bytes gives the same calls, and changes no byte', () => {
     fc.assert(
@@ -151,7 +152,7 @@ export function itReads(protocol: Protocol, { scripts, floods }: Specimens): voi
 
   it.each(Object.entries(floods))('memory stays bounded with %s', (_name, flood) => {
     const before = retainedBytes()
-    const { filter } = play([protocol], flood(), { isHolding: true, isKept: false })
+    const { filter } = play(declared, flood(), { isHolding: true, isKept: false })
     expect(retainedBytes() - before).toBeLessThan(RETAINED_BYTES_MAX)
     filter.cut()
   })

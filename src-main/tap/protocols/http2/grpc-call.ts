@@ -56,7 +56,14 @@ export class GrpcCall implements StreamCall {
   ) {
     const path = pathOf(valueOf(fields, ':path') ?? '')
     const kind = HOUSEKEEPING.test(path) ? 'housekeeping' : 'opaque'
-    this.request = { protocol: 'grpc', name: `${GRPC_METHOD} ${path}`, kind, isChanging: false, canFailWith }
+    this.request = {
+      protocol: 'grpc',
+      name: `${GRPC_METHOD} ${path}`,
+      kind,
+      isChanging: false,
+      mayStream: true,
+      canFailWith,
+    }
     const [, amount, unit] = TIMEOUT.exec(valueOf(fields, 'grpc-timeout') ?? '') ?? []
     if (unit) this.request.deadlineMs = Math.round(Number(amount) * UNITS_MS[unit]! * 1e3) / 1e3
     const keyHash = keyHashOf(httpHeadOf(fields))

@@ -76,6 +76,8 @@ export const live = {
     allErrors: 'Answer all calls with 503',
     someErrors: 'Answer 20 % of calls with 500',
     throttle: 'Answer all calls with 429 (Retry-After: 2)',
+    allUnavailable: 'Answer all calls with UNAVAILABLE',
+    someInternal: 'Answer 20 % of calls with INTERNAL',
     readOnly: 'Fail 20 % of statements as read-only',
     refuseLogins: 'Refuse logins: too many connections',
     refuseMessages: 'Refuse 20 % of the messages',

@@ -78,6 +78,8 @@ export const live: typeof en.live = {
     allErrors: '所有调用返回 503',
     someErrors: '20% 的调用返回 500',
     throttle: '所有调用返回 429（Retry-After: 2）',
+    allUnavailable: '所有调用返回 UNAVAILABLE',
+    someInternal: '20% 的调用返回 INTERNAL',
     readOnly: '20% 的语句返回只读错误',
     refuseLogins: '拒绝登录：连接数过多',
     refuseMessages: '拒绝 20% 的消息',
