@@ -2,7 +2,9 @@
  * Measures what the tap costs for a statement: `node test/bench/statements.mjs --port 5432 [--user app] [--rounds 15]`,
  * with a PostgreSQL server of your own on 127.0.0.1. The statements only compute, and touch no table. With
  * `--mongodb`, the port is that of a MongoDB server without accounts. With `--amqp`, it is that of a broker with
- * the account `guest`, and a statement is a publish with its confirm, or a message from its publish to its consumer.
+ * the account `guest`, and a statement is a publish with its confirm, or a message from its publish to its consumer. With
+ * `--grpc`, it is that of a gRPC server, and a statement is a unary call of `/shop.v1.Shop/Look`. The peers of
+ * test/services/drivers echo it: type `grpc`, a tab and `serve` into one of them.
  *
  * The driver sends one statement at a time on three connections: directly, through a tap that only passes bytes, and
  * through one that reads them. They take turns, so the figures of one round can be compared. The tap has a process of its
@@ -17,6 +19,7 @@ import { MongoClient } from 'mongodb'
 import pg from 'pg'
 import { runnerImport } from 'vite'
 import { inRoot } from '../../src-main/setup/places.mjs'
+import { library } from '../services/timeouts/library.mjs'
 
 const STATEMENTS_PER_TURN = 300
 const WARM_UP_ROUNDS = 5
@@ -55,6 +58,21 @@ const AMQP = {
   },
   end: ({ connection }) => connection.close(),
 }
+const same = (bytes) => bytes
+const GRPC = {
+  connect(one) {
+    const { Client, credentials } = library('@grpc/grpc-js')
+    return new Client(`127.0.0.1:${one}`, credentials.createInsecure(), { 'grpc.enable_http_proxy': 0 })
+  },
+  statements: {
+    unary: (client) =>
+      new Promise((resolve, reject) => {
+        const done = (error) => (error ? reject(error) : resolve())
+        client.makeUnaryRequest('/shop.v1.Shop/Look', same, same, BODY, { deadline: Date.now() + 10_000 }, done)
+      }),
+  },
+  end: (client) => client.close(),
+}
 
 const text = { type: 'string' }
 const options = {
@@ -62,9 +80,10 @@ const options = {
   user: text,
   mongodb: { type: 'boolean' },
   amqp: { type: 'boolean' },
+  grpc: { type: 'boolean' },
   rounds: { ...text, default: '15' },
 }
-const { port, user, mongodb, amqp, rounds } = parseArgs({ options }).values
+const { port, user, mongodb, amqp, grpc, rounds } = parseArgs({ options }).values
 const load = async (path) =>
   (await runnerImport(inRoot(path), { resolve: { alias: { '@shared': inRoot('src-shared') } } })).module
 const print = (line) => process.stdout.write(`${line}\n`)
@@ -104,7 +123,7 @@ async function measure() {
   const tap = fork(import.meta.filename, process.argv.slice(2))
   const [ports] = await once(tap, 'message')
   const ask = async (question) => (tap.send(question), (await once(tap, 'message'))[0])
-  const { connect, statements, end } = mongodb ? MONGODB : amqp ? AMQP : POSTGRESQL
+  const { connect, statements, end } = mongodb ? MONGODB : grpc ? GRPC : amqp ? AMQP : POSTGRESQL
   const clients = await Promise.all([Number(port), ...ports].map(connect))
   print('| text | way | µs for a statement | ratio to direct | processor time of the tap, µs |\n|---|---|---|---|---|')
   for (const [kind, send] of Object.entries(statements)) {
