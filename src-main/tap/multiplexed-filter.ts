@@ -89,13 +89,14 @@ export class MultiplexedFilter implements Filter {
   }
 
   callerClosed(): void {
-    this.session.flush()
+    this.session.announce()
     for (const call of this.open) this.settle(call, 'given-up')
+    this.session.closedBy('caller')
   }
 
   /** An answer that is only late still arrives, although the service has stopped meanwhile. */
   serviceClosed(passOn: () => void): void {
-    this.session.flush()
+    this.session.closedBy('server')
     this.session.whenDelivered(() => {
       this.cut()
       passOn()

@@ -5,6 +5,7 @@
  */
 import type { CallError, CallHook, HttpError } from '@shared/plan/faults/call-hook'
 import type { ProtocolName } from '@shared/protocols/protocols'
+import type { Side } from '@shared/run/records/calls'
 import type { FilterOutput } from '../filter'
 import type { Answer, Protocol, Request } from './protocol'
 
@@ -67,8 +68,8 @@ export interface Session {
   revealGiveUps(): void
   /** Reports the requests that are only waiting for the rest of their names. */
   announce(): void
-  /** Passes on what only waits for its rest, because a side has closed the connection. */
-  flush(): void
+  /** A side has closed the connection, so nothing waits for it any more. */
+  closedBy(side: Side): void
   /** Calls back once the caller has got all that the service has sent it and no fault has taken. */
   whenDelivered(then: () => void): void
   /** the error of the calls that a close would cut, if the service has announced that close */

@@ -20,7 +20,7 @@ type Language = (typeof LANGUAGES)[number]
 const PEERS = {
   ...COMMANDS,
   node: [process.execPath, sourceOf('grpc-peer.mjs')],
-  python: COMMANDS.python.with(-1, sourceOf('grpc_peer.py')),
+  python: [...COMMANDS.python.slice(0, -1), sourceOf('grpc_peer.py')],
 }
 const [clients, servers] = [programs(PEERS), programs(PEERS)]
 
@@ -94,7 +94,8 @@ describe.for(PAIRS)('%s calling %s', ([client, server]) => {
     for (const fault of ['lost-call', 'lost-answer', 'stalled-answer', TRICKLE]) {
       await tap.once(fault, { as: 'silence', route: '/shop.v1.Shop/P*' })
       const results = call(`Pay ${LONG} put=${BIG}`, ...HEALTHY)
-      expect((await ended(2)).map(({ request, status }) => [request, status])).toEqual(Array(2).fill([LOOK, 200]))
+      const healthy = { request: LOOK, status: 200 }
+      expect(await ended(2)).toMatchObject([healthy, healthy])
       await tap.endSilence()
       const code = fault === TRICKLE && client === 'go' ? 13 : 14 // grpc-go reports the incomplete message
       expect(await results, fault).toBe(`${code} ${HEALTHY_RESULTS}`)

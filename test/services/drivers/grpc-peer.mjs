@@ -24,7 +24,7 @@ function chat(stream) {
 function serve() {
   const server = new grpc.Server()
   for (const method of ['Pay', 'Look'])
-    server.register(pathOf(method), ({ request }, done) => done(...reply(request)), same, same, 'unary')
+    server.register(pathOf(method), ({ request }, settle) => settle(...reply(request)), same, same, 'unary')
   server.register(pathOf('Chat'), chat, same, same, 'bidi')
   return new Promise((resolve) =>
     server.bindAsync('127.0.0.1:0', grpc.ServerCredentials.createInsecure(), (_error, port) => resolve(port)),
@@ -38,15 +38,15 @@ function call(text) {
   )
   const options = { deadline: Date.now() + Number(deadlineMs) }
   return new Promise((resolve) => {
-    const done = (error, bytes) => resolve(error ? error.code : `0:${bytes}`)
+    const settle = (error, bytes) => resolve(error ? error.code : `0:${bytes}`)
     if (method !== 'Chat')
       return client.makeUnaryRequest(pathOf(method), same, same, messages[0], options, (error, answer) =>
-        done(error, answer?.length),
+        settle(error, answer?.length),
       )
     const stream = client.makeBidiStreamRequest(pathOf(method), same, same, options)
     for (const message of messages) stream.write(message)
     stream.end()
-    stream.reduce((sum, { length }) => sum + length, 0).then((bytes) => done(null, bytes), done)
+    stream.reduce((sum, { length }) => sum + length, 0).then((bytes) => settle(null, bytes), settle)
   })
 }
 

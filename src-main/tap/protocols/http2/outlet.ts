@@ -120,6 +120,12 @@ export class Outlet {
     this.flush()
   }
 
+  /** The receiver has gone. */
+  forgetAll(): void {
+    this.queues.clear()
+    this.flush()
+  }
+
   /** Calls back once no frame waits. */
   whenEmpty(then: () => void): void {
     this.onEmpty.push(then)

@@ -3,6 +3,7 @@
  * and flow control stay between the caller and the service.
  */
 import type { HttpError } from '@shared/plan/faults/call-hook'
+import type { Side } from '@shared/run/records/calls'
 import { type FilterOutput, monotonicNs } from '../../filter'
 import type { Session, SessionListener } from '../multiplexed'
 import type { Answer } from '../protocol'
@@ -133,7 +134,8 @@ export class Http2Session implements Session {
     for (const stream of this.streams.all) this.announceRequest(stream, false)
   }
 
-  flush(): void {
+  closedBy(side: Side): void {
+    if (side === 'caller') this.down.forgetAll()
     if (this.isBroken) return
     this.announce()
     this.requests.flush()
