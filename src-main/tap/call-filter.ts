@@ -132,7 +132,9 @@ export class CallFilter implements Filter {
 
   waiting(): WaitingCall[] {
     if (this.other) return this.other.waiting()
-    return this.streams.calls.flatMap((call) => (call.isRecorded ? [] : call.describe(this.protocol.name)))
+    return this.streams.calls.flatMap((call) =>
+      call.isRecorded || call.request.mayBeOfMonitor ? [] : call.describe(this.protocol.name),
+    )
   }
 
   fromCaller(chunk: Buffer): void {

@@ -68,6 +68,7 @@ export class OpenCall {
   /** Returns its record; null for a login that has not failed. */
   recordOf(protocol: ProtocolName, ending: CallEnding): FilteredCall | null {
     const { atNs, request, outcome, lostAnswer } = this
+    if (request.mayBeOfMonitor && outcome.error === undefined) return null
     if (request.isLogin && (ending === 'open' || (ending === 'answered' && outcome.error === undefined))) return null
     const call = this.describe(protocol) as FilteredCall
     call.tookMs = msSince(atNs)

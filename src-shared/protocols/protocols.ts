@@ -65,6 +65,8 @@ export interface ProtocolTraits {
   idempotent: RegExp | null
   /** the call with which a caller closes its connection; null = it does that without a call */
   goodbye: string | null
+  /** the option of a URL that keeps a client from moving on to the addresses that the server advertises */
+  directOption: string | null
 }
 
 /** Nothing is known about data that the tap can't read. */
@@ -87,6 +89,7 @@ const UNREAD: ProtocolTraits = {
   failures: null,
   idempotent: null,
   goodbye: null,
+  directOption: null,
 }
 
 const SQL: ProtocolTraits = {
@@ -173,6 +176,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
       'MAXCONNS',
     ]),
     idempotent: /^(?:delete|createIndexes) /,
+    directOption: 'directConnection=true',
   },
   amqp: {
     ...UNREAD,

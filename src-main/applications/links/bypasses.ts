@@ -4,6 +4,7 @@ import type { Message } from '@shared/languages/text'
 import type { Service, ServiceCall } from '@shared/descriptions/description'
 import { originOf, originText } from '@shared/descriptions/sections/origins'
 import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
+import { traitsOf } from '@shared/protocols/protocols'
 import { platform } from '../../lab/platform'
 import { endsHere } from '../../lab/platform/addresses'
 
@@ -54,11 +55,13 @@ export async function findBypasses(
       if (called === caller || !direct) return []
       const call = service.calls.find((one) => one.to === to)
       const what = say.bypass(service.name, to, direct.remotePort)
+      const remedy = howToLink(service, called.service!, call)
+      const { directOption } = traitsOf(called.service!.speaks)
       return {
         link: `${service.name}->${to}`,
         isDescribed: call !== undefined,
         what,
-        remedy: howToLink(service, called.service!, call),
+        remedy: directOption ? message.grammar.sentences([remedy, say.advertises(to, directOption)]) : remedy,
       }
     })
   })

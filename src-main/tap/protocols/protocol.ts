@@ -145,6 +145,8 @@ export interface Request {
   fingerprint?: Fingerprint
   /** It opens a session, and is named `LOGIN`. It is recorded only if it fails, and is hit only by faults on logins. */
   isLogin?: boolean
+  /** A driver's monitor may have sent this login. So it is recorded only with an error, and never listed as waiting. */
+  mayBeOfMonitor?: boolean
   /** the caller wants the connection closed after the answer */
   isLast?: boolean
   /** what the caller waits for before it sends the rest of the request */

@@ -123,6 +123,8 @@ export const services = {
     ifItShould: (remedy: string) => `Add a request that needs it. If there is one: ${remedy}`,
     bypass: (from: string, to: string, port: number) =>
       `The service ${from} is connected to ${to} directly, on port ${port}, so no fault on a link reaches this connection`,
+    advertises: (to: string, option: string) =>
+      `If ${to} is a replica set, add ${option} to its URL. Otherwise the client moves on to the address that the server advertises.`,
     useFixedPort: (from: string, to: string, port: number) =>
       `Set the address of ${to} in the configuration of ${from} to 127.0.0.1:${port}, and restart ${from}.`,
     addFixedPort: (from: string, to: string) =>

@@ -109,6 +109,8 @@ export const services: typeof en.services = {
     afterFailure: (remedy) => `请先修正失败的步骤。如果之后这条链路仍未被使用：${remedy}`,
     ifItShould: (remedy) => `请添加一个需要它的请求。如果已有这样的请求：${remedy}`,
     bypass: (from, to, port) => `${from} 通过端口 ${port} 直接连接了 ${to}，链路上的故障影响不到这个连接`,
+    advertises: (to, option) =>
+      `如果 ${to} 是副本集，请在它的 URL 中加上 ${option}，否则客户端会改连服务器通告的地址。`,
     useFixedPort: (from, to, port) => `请在 ${from} 的配置中把 ${to} 的地址设为 127.0.0.1:${port}，然后重启 ${from}。`,
     addFixedPort: (from, to) => `请用 calls: { ${to}: PORT } 为 ${from} 添加链路，并让它连接 127.0.0.1:PORT。`,
     usePlaceholder: (from, to) =>

@@ -194,9 +194,7 @@ describe('the rarer parts of the protocol', () => {
       await until('two heartbeats', () => beats >= 2)
       await tap.order({ type: 'waiting' })
       await client.close()
-      // The connection that measures round trips logs in late.
-      expect(waiting.filter((call) => (call as { request: string }).request !== 'LOGIN')).toEqual([])
-      expect([failures, await tap.taken()]).toEqual([0, []])
+      expect([failures, waiting, await tap.taken()]).toEqual([0, [], []])
     },
   )
 

@@ -183,6 +183,13 @@ it('records no wait when a monitor, or a caller that expects no answer, closes i
   expect(all.flatMap(({ waits, calls }) => [...waits, ...calls])).toEqual(['insert log → sent'])
 })
 
+it('records no handshake that is given up, since it may be a monitor’s', () => {
+  const { filter, calls, waits } = play([mongodb], HANDSHAKE.turns.slice(0, 1))
+  expect(filter.waiting()).toEqual([])
+  filter.callerClosed('reset')
+  expect([calls, waits]).toEqual([[], []])
+})
+
 it('fails a legacy query in the legacy form', () => {
   const fail = (request: Buffer) => {
     let answer: Buffer | undefined

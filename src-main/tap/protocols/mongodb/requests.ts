@@ -65,7 +65,8 @@ export class RequestReader implements MessageReader, FrameListener {
     this.isFirst = false
     this.session.isMonitoring = isHello && (!isFirst || body.has('maxAwaitTimeMS'))
     if (this.session.isMonitoring || CLEAN_UPS.has(request.verb)) return
-    if (isHello || LOGINS.has(request.verb)) Object.assign(request, LOGIN, { isHandshake: isFirst })
+    if (isHello || LOGINS.has(request.verb))
+      Object.assign(request, LOGIN, { isHandshake: isFirst, mayBeOfMonitor: isHello })
     if (request.cursor !== undefined && isTailing(request.cursor)) request.kind = 'delivery'
     this.body = start.length === start.readInt32LE(0) || body.has('lsid') ? body : null
     this.isInCall = true
