@@ -51,10 +51,12 @@ export interface ProtocolTraits {
   dataIn: 'tables' | 'documents' | 'keys' | 'queues' | null
   /** The called service begins calls too, as a broker does with its deliveries. */
   pushes: boolean
-  /** the fault that makes the errors of a protocol without statuses, and the values of its parameter `error` */
+  /** the errors that the faults `database-error` and `broker-error` can make */
+  errors: readonly DatabaseError[]
+  brokerErrors: readonly BrokerError[]
+  /** the one of these faults that makes `transientError` */
   errorFault: 'database-error' | 'broker-error'
-  errors: readonly (DatabaseError | BrokerError)[]
-  /** one of them that fails ordinary statements, but no `ROLLBACK`, and leaves the connection open */
+  /** an error that fails ordinary statements, but no `ROLLBACK`, and leaves the connection open */
   transientError: DatabaseError | BrokerError | null
   /**
    * The codes with which the service says that it could not do its work. Others, such as a duplicate key, a wrong
@@ -85,6 +87,7 @@ const UNREAD: ProtocolTraits = {
   pushes: false,
   errorFault: 'database-error',
   errors: [],
+  brokerErrors: [],
   transientError: null,
   failures: null,
   idempotent: null,
@@ -186,7 +189,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     dataIn: 'queues',
     pushes: true,
     errorFault: 'broker-error',
-    errors: BROKER_ERRORS,
+    brokerErrors: BROKER_ERRORS,
     transientError: 'nack',
     failures: /^(?:NACK|CONNECTION_FORCED|RESOURCE_ERROR|INTERNAL_ERROR)$/,
     goodbye: 'connection.close',

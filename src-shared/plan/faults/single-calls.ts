@@ -220,7 +220,7 @@ export const singleCallFaults = {
     hook: {
       before: 'request',
       act: ({ error }) => ({ kind: 'error', database: error }),
-      worksIn: ({ errorFault, errors }, { error }) => errorFault === 'database-error' && errors.includes(error),
+      worksIn: ({ errors }, { error }) => errors.includes(error),
       evidence: (link, hit, matched, { error }) => databaseError.evidence(link, hit, matched, error),
       sizeName: effects.errorShare,
     },
@@ -249,7 +249,7 @@ export const singleCallFaults = {
     hook: {
       before: 'request',
       act: ({ error }) => ({ kind: 'error', broker: error }),
-      worksIn: ({ errorFault, errors }, { error }) => errorFault === 'broker-error' && errors.includes(error),
+      worksIn: ({ brokerErrors }, { error }) => brokerErrors.includes(error),
       evidence: (link, hit, matched, { error }) => brokerError.evidence(link, hit, matched, error),
       sizeName: brokerError.sizeName,
     },

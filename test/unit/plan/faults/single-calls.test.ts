@@ -95,6 +95,8 @@ describe('the other faults on single calls', () => {
       'lost-call, statement: COMMIT, target: bank',
       /"statement: COMMIT" acts on PostgreSQL, MySQL, Redis, MongoDB and AMQP calls/,
     ],
+    ['broker-error, target: payments', /^broker-error acts on AMQP calls/],
+    ['redelivery, target: payments', /^redelivery acts on AMQP calls/],
     ['database-error, error: read-only, target: payments', /^database-error acts on Postgre.* \| web->db$/],
     ['lost-answer, as: 504, statement: COMMIT, target: db', /cannot answer a statement \| reset$/],
     ['lost-call, as: 504, target: payments', /silence.*reset/],
