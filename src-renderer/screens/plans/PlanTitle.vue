@@ -12,7 +12,17 @@ const written = computed(() => ({
 }))
 const title = ref('')
 const hypothesis = ref('')
-watch(written, (now) => ([title.value, hypothesis.value] = [now.title, now.hypothesis]), { immediate: true })
+// The plan is also checked again while somebody types, which must not replace the typed text.
+watch(
+  () => written.value.title,
+  (now) => (title.value = now),
+  { immediate: true },
+)
+watch(
+  () => written.value.hypothesis,
+  (now) => (hypothesis.value = now),
+  { immediate: true },
+)
 
 const inOneLine = (text: string): string => text.trim().replaceAll(/\s*\n\s*/g, ' ')
 
