@@ -119,6 +119,8 @@ const CHART = `
 figure { margin: 0 }
 .map { max-width: 820px }
 .map.labelled { max-width: 960px }
+.map:has(.large) { max-width: none; overflow-x: auto }
+.map svg.large { width: auto; max-width: none }
 .map svg .on-mark { fill: #fff }
 .titled > figure, .titled > ul { margin-bottom: 12px }
 details.page { margin-bottom: 12px; border: 0; color: var(--accent) }
@@ -255,6 +257,7 @@ const PRINT = `
   .timeline { max-height: 110mm }
   .map svg { max-height: 55mm }
   .map.labelled svg { max-height: 130mm }
+  figure.map svg.large { width: 100%; max-height: 220mm }
   .advice { margin: 8px 0; padding: 6px 10px; font-size: 11px; break-inside: avoid }
   details.page { display: none }
 }`

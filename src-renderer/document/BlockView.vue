@@ -161,6 +161,16 @@ pre {
   max-width: 860px;
 }
 
+.plot:has(svg.large) {
+  max-width: 100%;
+  overflow-x: auto;
+}
+
+.plot :deep(svg.large) {
+  width: auto;
+  max-width: none;
+}
+
 .plot figcaption:not(.legend) {
   font-weight: 600;
 }

@@ -1,9 +1,12 @@
 /** Draws services at one moment of a film: their replicas, the calls between them, and faults where they act. */
 import type { Film, FilmServices } from '@shared/film/film'
 import { markup, type Markup } from '@shared/markup'
-import { type CallPlaces, REPLICA_PX } from '@shared/result/maps/call-geometry'
+import { type CallPlaces, REPLICA_PX, SCALE_MIN } from '@shared/result/maps/call-geometry'
 import { USERS } from '@shared/result/maps/call-layers'
 import { type MapMoment, serviceMap, type ShownBox, type ShownLink, USERS_ICON } from '@shared/result/maps/service-map'
+
+/** With more, the map scrolls. */
+const FITTING_SERVICES_MAX = 12
 
 type Names = Film['stateNames']
 
@@ -16,7 +19,8 @@ export function servicesSvg(
 ): Markup {
   const { boxes, links } = serviceMap(graph, places, moment)
   const { x, y } = places.users.labelAt
-  return markup`<svg viewBox="0 0 ${places.width} ${places.height}" aria-hidden="true">
+  const fixed = markup` class="large" width="${at(SCALE_MIN * places.width)}" height="${at(SCALE_MIN * places.height)}"`
+  return markup`<svg${boxes.length > FITTING_SERVICES_MAX ? fixed : null} viewBox="0 0 ${places.width} ${places.height}" aria-hidden="true">
 ${links.map((link) => drawLink(link, users))}
 ${links.map(drawLabel)}
 <g class="users" transform="translate(${at(x)} ${at(y)})"><path d="${USERS_ICON}"/><text y="24">${users}</text></g>

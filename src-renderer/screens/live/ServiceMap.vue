@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { grammar, texts, words } from '@shared/languages'
-import { placeServices } from '@shared/result/maps/call-geometry'
+import { placeServices, SCALE_MIN } from '@shared/result/maps/call-geometry'
 import { USERS } from '@shared/result/maps/call-layers'
 import { type MapFault, type MapMoment, type MapState, serviceMap, USERS_ICON } from '@shared/result/maps/service-map'
 import type { CallGraph } from '@shared/services/service'
@@ -20,9 +20,6 @@ const props = defineProps<{
   /** returns the attributes that make a button of a place, instead of a menu; links then have no labels */
   buttonOf?: (at: MapPlace, name: string) => Record<string, unknown>
 }>()
-
-/** Below this scale the names can't be read, so the map scrolls instead. */
-const SCALE_MIN = 0.7
 
 const root = ref<HTMLElement>()
 const size = useSizePx(root)

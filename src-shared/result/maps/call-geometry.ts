@@ -9,6 +9,8 @@ import type { Point, Size } from './ring-geometry'
 
 export const REPLICA_PX = 8
 export const ARROW_PX = 7
+/** Below this scale the names can't be read, so a map scrolls instead. */
+export const SCALE_MIN = 0.7
 
 const NAME_LETTERS_MAX = 16
 const LETTER_PX = 7
@@ -23,6 +25,8 @@ const MARGIN = { x: 10, y: 14 }
 /** The narrowest gap between columns has room for the mark of a fault. */
 const COLUMN_GAP_PX = { min: 56, max: 140 }
 const BARE_GAP_PX = { min: 24, max: 80 }
+/** Many links in a narrow gap would run too steeply to be told apart. */
+const GAP_PER_LINK_PX = 5
 const ROW_GAP_PX = { min: 16, max: 48 }
 const PORT_STEP_PX = 9
 const LABEL_SIZE = { width: 48, height: 24 }
@@ -79,10 +83,14 @@ export function placeServices(
     hasLabels ? COLUMN_GAP_PX : BARE_GAP_PX,
     (size.width - 2 * MARGIN.x - sum(widths)) / (layers.length - 1),
   )
-  const usedPx = sum(widths) + gapPx * (layers.length - 1)
+  const gapsPx = layers.map((layer) => {
+    const links = sum(layer.map(({ right }) => right.length))
+    return layer === layers.at(-1) ? 0 : Math.max(gapPx, Math.min(COLUMN_GAP_PX.max, links * GAP_PER_LINK_PX))
+  })
+  const usedPx = sum(widths) + sum(gapsPx)
   const width = Math.max(size.width, Math.floor(usedPx + 2 * MARGIN.x))
   const columns = widths.map((columnPx, i) => {
-    const left = (width - usedPx) / 2 + sum(widths.slice(0, i)) + i * gapPx
+    const left = (width - usedPx) / 2 + sum(widths.slice(0, i)) + sum(gapsPx.slice(0, i))
     return { left, right: left + columnPx }
   })
   const { height, middles } = placeRows(layers, (slot) => sizeOf(slot).height, size.height)

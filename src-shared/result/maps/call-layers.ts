@@ -43,6 +43,14 @@ export function inLayers({ services, entries }: CallGraph): Layers {
       depths.set(name, 1 + Math.max(0, ...links.flatMap(({ ends }) => (ends[1] === name ? depthOf(ends[0]) : []))))
     return depths.get(name)!
   }
+  // A service that nothing calls, such as a consumer, moves up to those that it calls. Its links would cross the map.
+  const lastFirst = services.toSorted((a, b) => depthOf(b.name) - depthOf(a.name))
+  const reached = new Set([USERS])
+  for (const name of reached) for (const { ends } of links) if (ends[0] === name) reached.add(ends[1])
+  for (const { name } of lastFirst) {
+    const called = links.flatMap(({ ends }) => (ends[0] === name ? depthOf(ends[1]) : []))
+    if (called.length > 0 && !reached.has(name)) depths.set(name, Math.min(...called) - 1)
+  }
   const layers: LayerSlot[][] = []
   const slotIn = (layer: number, name: string | null): LayerSlot => {
     const slot = { name, layer, left: [], right: [] }

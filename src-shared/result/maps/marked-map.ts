@@ -25,6 +25,9 @@ type Marks = MarkedMap['marks']
 type Label = NonNullable<MarkedMap['labels']>[number]
 
 const SIZE = { width: 720, height: 130 }
+/** A larger map is not shrunk to the width of the text. It gets a fixed scale, and scrolls. */
+const FITTING = { width: 1_000, height: 500 }
+const LARGE_SCALE = 0.85
 const [SEVERE, OTHER] = ['#d92d20', '#b86e00']
 /** as high as a box, so that a label lies level with the service that it leads to */
 const LABEL_ROW_PX = 30
@@ -50,7 +53,10 @@ export function markedMapSvg({ graph, marks, labels = [], users, caption }: Mark
     drawLine(path, arrow, colourOf(on(link)), labelOf(link)?.isFaint)
   const plates = boxes.filter(({ name }) => labelOf(name))
   const services = boxes.filter((box) => !plates.includes(box))
-  return markup`<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" role="img" aria-label="${caption}" font-size="12" text-anchor="middle" fill="currentColor">
+  const isLarge = width > FITTING.width || height > FITTING.height
+  const scaled = (px: number): number => Math.round(px * LARGE_SCALE)
+  const fixed = isLarge ? markup` class="large" width="${scaled(width)}" height="${scaled(height)}"` : null
+  return markup`<svg xmlns="http://www.w3.org/2000/svg"${fixed} viewBox="0 0 ${width} ${height}" role="img" aria-label="${caption}" font-size="12" text-anchor="middle" fill="currentColor">
 ${links.map((link) => lineOf(linkOf(link), link.path, labelOf(link.to) ? null : link.arrow))}
 ${plates.map((box) => lineOf(box.name, `M${box.x - ARROW_PX} ${box.y + box.height / 2}h${box.width + ARROW_PX}`, null))}
 <g transform="translate(${entry.labelAt.x} ${entry.labelAt.y})"><path d="${USERS_ICON}" opacity="0.6"/><text y="24">${users}</text></g>

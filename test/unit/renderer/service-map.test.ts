@@ -22,8 +22,8 @@ const shop = graphOf(
   { payments: 2 },
 )
 
-/** up to 20 services, with cycles, long names and replicas */
-const graphs = fc.integer({ min: 1, max: 20 }).chain((count) => {
+/** up to 30 services, with cycles, long names and replicas */
+const graphs = fc.integer({ min: 1, max: 30 }).chain((count) => {
   const nameOf = (i: number): string => `${'service'.repeat(1 + (i % 4))}${i}_`
   const service = fc.tuple(fc.uniqueArray(fc.nat(count - 1), { maxLength: 3 }), fc.integer({ min: 2, max: 9 }))
   return fc
@@ -52,6 +52,13 @@ describe('the layout', () => {
   it('untangles services that are described in an awkward order', () => {
     const crossed = graphOf({ web: ['a', 'b', 'c'], a: ['z'], b: ['y'], c: ['x'], x: [], y: [], z: [] })
     expect(crossings(inLayers(crossed).layers)).toBe(0)
+  })
+
+  it('puts a service that nothing calls beside those that it calls', () => {
+    const graph = graphOf({ web: ['api'], api: ['orders'], orders: ['queue'], queue: [], consumer: ['queue'] })
+    const { boxes } = placeServices(graph, SIZE)
+    const xOf = (name: string): number => boxes.find((box) => box.name === name)!.x
+    expect(xOf('consumer')).toBe(xOf('orders'))
   })
 
   it('draws the link that closes a cycle from right to left, apart from the other one', () => {
