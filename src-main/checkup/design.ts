@@ -13,6 +13,7 @@ import { needsOf, promisesOf } from './base-plan'
 import { batteryOf } from './battery'
 import { blindSpotsIn } from './blind-spots'
 import { isSearch, resultOfSearch } from './call-by-call'
+import { CONTROL } from './experiments/control'
 import { expectedChecks } from './experiments/expectations'
 import { type Experiment, missingIn } from './experiments/experiment'
 import { withLimitsOfLogins } from './logins'
@@ -22,6 +23,7 @@ import { type Examined, isUsableRun, notTried, type RowsProgress, progressOf } f
 import { remedyOf } from './remedies'
 import { type ExperimentRuns, conclusionOf, rowOf } from './rows'
 import { isExperiment, type CheckupSchedule, scheduleOf } from './schedule'
+import { withProtocolsOf } from './seen-protocols'
 import { PlanWriter, type RowProgress, runsOf } from './variants'
 import { diagnosisOf } from './weaknesses/weaknesses'
 
@@ -37,13 +39,13 @@ export class CheckupDesign implements Design<Checkup> {
   readonly kind = 'checkup'
   readonly keepsSystems = true
   readonly plans: readonly Plan[]
-  private readonly writer: PlanWriter
+  private writer: PlanWriter
   /** Each step of the study asks several times about the same runs. */
   private latest: { runs: StudyRuns['runs']; state: State } | null = null
 
   /** @param remedies those of the description that can run on this computer */
   constructor(
-    private readonly examined: Examined,
+    private examined: Examined,
     private readonly remedies: readonly Remedy[] = [],
   ) {
     this.plans = [examined.plan]
@@ -147,9 +149,12 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   private stateOf(soFar: StudyRuns): State {
-    const { examined, remedies, writer, latest } = this
+    const { remedies, latest } = this
     const { runs } = soFar
     if (latest?.runs.length === runs.length && latest.runs.every((run, at) => run === runs[at])) return latest.state
+    const examined = withProtocolsOf(runsOf(CONTROL.id, soFar)[0]?.report, this.examined)
+    const writer = examined === this.examined ? this.writer : new PlanWriter(examined.systems)
+    ;[this.examined, this.writer] = [examined, writer]
     const judged = { ...soFar, runs: runs.map((run) => withLimitsOfLogins(run, this.mayFail)) }
     const progress = progressOf({ examined, remedies, writer, soFar: judged })
     const wanted = wantedBy(progress, judged)

@@ -6,6 +6,7 @@ import { summaryOf } from '@shared/result/outcome'
 import { type BlindSpot, blindSpotsField } from '@shared/run/blind-spots'
 import { verdictOfRun } from '@shared/run/evidence'
 import type { ExpectationResult, Report, ReportModel } from '@shared/run/report'
+import { type UnreadFields, unreadFieldsOf, type UnreadLink } from '@shared/protocols/unread'
 import type { LongRecords } from '../store/records'
 import { judgeEffects } from '../call-by-call/search/judge'
 import { judgeTimeouts } from '../timeouts/analysis/judge'
@@ -34,7 +35,7 @@ export function judgeOneAtATime(records: LongRecords, plan: Plan): ReportModel {
   const run = timedRun(records, plan)
   const { header, closing, events } = run
   const { figures, expectations, blindSpots } = has(plan, 'timeouts')
-    ? foundInRounds(records, plan)
+    ? foundInRounds(records, plan, run)
     : foundInAttempts(records, plan, run)
   const end = closing?.end ?? 'ERRORED'
   const invalid = disturbancesOf(run, plan)
@@ -85,8 +86,9 @@ function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedR
   }
 }
 
-function foundInRounds({ rounds = [] }: LongRecords, plan: Plan): Found {
-  const timeouts = judgeTimeouts(plan, rounds)
+function foundInRounds({ rounds = [] }: LongRecords, plan: Plan, run: TimedRun): Found {
+  const judged = judgeTimeouts(plan, rounds)
+  const timeouts = { ...judged, links: judged.links.map((one) => ({ ...one, ...unreadOn(one.link, run) })) }
   const links = [...new Set(timeouts.not_measured.flatMap(({ link }) => link ?? []))]
   const sentence = message.timeouts.notMeasured.inShort(links)
   const blindSpots: BlindSpot[] =
@@ -95,8 +97,12 @@ function foundInRounds({ rounds = [] }: LongRecords, plan: Plan): Found {
 }
 
 /** Returns the links that have carried data during the attempts, and on which the tap has never found a call. */
-function unreadLinks({ traffic, calls }: TimedRun): string[] {
+function unreadLinks(run: TimedRun): UnreadLink[] {
+  const { traffic, calls } = run
   const links = new Set(traffic.flatMap(({ link, atMs, sentBytes }) => (atMs > 0 && sentBytes > 0 ? link : [])))
   for (const { link, request } of calls) if (request !== undefined) links.delete(link)
-  return [...links].sort()
+  return [...links].sort().map((link) => ({ link, ...unreadOn(link, run) }))
 }
+
+const unreadOn = (link: string, { traffic }: TimedRun): UnreadFields =>
+  unreadFieldsOf(traffic.filter((one) => one.link === link))

@@ -105,6 +105,9 @@ const hashOf = (texts: readonly string[]): string => sha256Of(distinct(texts).jo
 
 const distinct = (texts: readonly string[]): string[] => [...new Set(texts)]
 
+/** The first runs of a study may have shown what a service speaks, which the outline in a plan then says. */
+const withoutProtocols = (planText: string): string => planText.replaceAll(/"speaks": "\w+"/g, '')
+
 /** Names what differs, for a sentence; empty = nothing. Comparisons of earlier versions recorded no conditions. */
 export function differencesOf(stopped: Conditions, wanted: Conditions, isSameDescription?: DescriptionCheck): Text[] {
   const names: Record<string, Message> = say.differences
@@ -116,7 +119,7 @@ export function differencesOf(stopped: Conditions, wanted: Conditions, isSameDes
     (name) => isKnown && !isSame(name),
   )
   return [
-    ...(stopped.planText === wanted.planText
+    ...(withoutProtocols(stopped.planText) === withoutProtocols(wanted.planText)
       ? []
       : [
           say.planDiffers(planDifferences([stopped.planText, wanted.planText], noDescriptions).map(({ path }) => path)),

@@ -10,6 +10,7 @@
  */
 import type { CallAction, CallHook } from '@shared/plan/faults/call-hook'
 import { type CallEnding, SKIPPED, type UnreadReason } from '@shared/run/records/calls'
+import type { UnreadName } from '@shared/protocols/unread'
 import type { Ending } from '../lab/processes/sockets'
 import { AnswerDelay } from './answer-delay'
 import {
@@ -34,7 +35,7 @@ export interface CallContext {
   mayHit(before: CallHook['before']): boolean
   hooks: Pick<ActiveHooks, 'offerRequest' | 'offerAnswer'>
   /** a piece of data was not of the protocol */
-  unread(reason: UnreadReason): void
+  unread(reason: UnreadReason, name?: UnreadName): void
   /** whether timeouts are being measured, so that data which can't be read counts as calls; absent = never */
   isTimed?(): boolean
   /** the salt for fingerprints; null or absent = none are taken */

@@ -9,6 +9,7 @@
 import type { UnreadReason } from '@shared/run/records/calls'
 import type { Ending } from '../lab/processes/sockets'
 import { type CallContext, CallFilter } from './call-filter'
+import { ConnectionStart } from './connection-start'
 import { Exchanges } from './exchanges'
 import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
 import { JoinedOutput } from './joined-output'
@@ -39,6 +40,9 @@ export class RecognizingFilter implements Filter {
   private unreadAs: UnreadReason | null = null
   /** who has spoken first, and what, for as long as that decides nothing */
   private start: { opener: Protocol['opener']; bytes: Buffer } | null = null
+  private readonly first = new ConnectionStart()
+  /** the service has agreed to another protocol, as for WebSocket */
+  private isUpgraded = false
   private isInFirstLine: boolean
   /** the statements that still waited when the caller closed the connection */
   private givenUp = 0
@@ -85,16 +89,19 @@ export class RecognizingFilter implements Filter {
   fromCaller(chunk: Buffer): void {
     if (this.isInFirstLine) return this.passFirstLine(chunk)
     this.bytes.fromCaller(chunk)
+    this.first.add('caller', chunk)
+    if (this.isUpgraded && !this.unreadAs) this.reportUnread('other')
     if (!this.calls && !this.unreadAs) this.recognize('caller', chunk)
     if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.fromCaller(chunk))
     if (this.unreadAs) {
-      this.context.unread(this.unreadAs)
+      this.reportUnread(this.unreadAs)
       this.exchanges.asked(chunk.length, this.unreadAs)
     }
     if (!this.exchanges.isSilenced) this.output.toService(chunk)
   }
 
   toCaller(chunk: Buffer): void {
+    this.first.add('service', chunk)
     if (!this.calls && !this.unreadAs) this.recognize('service', chunk)
     if (this.calls && !this.unreadAs) return this.output.during(() => this.calls!.toCaller(chunk))
     if (this.exchanges.isSilenced) return
@@ -141,6 +148,12 @@ export class RecognizingFilter implements Filter {
   /** What records the waits outside of calls; null = there are none, as with HTTP. */
   private get waits(): ByteFilter | null {
     return this.protocol?.traits.sendsOnlyCalls || this.protocol?.waitsOnlyInCalls ? null : this.bytes
+  }
+
+  private reportUnread(reason: UnreadReason): void {
+    const { protocols } = this.expected
+    const expected = this.protocol ?? (protocols.length === 1 ? protocols[0] : undefined)
+    this.context.unread(reason, this.first.nameOf(reason, expected && 'name' in expected ? expected.name : undefined))
   }
 
   private passFirstLine(chunk: Buffer): void {
@@ -201,14 +214,17 @@ export class RecognizingFilter implements Filter {
       {
         ...context,
         record: (call) => {
-          if (call.status === SWITCHING_PROTOCOLS && call.ending === 'answered') leave('other')
+          if (call.status === SWITCHING_PROTOCOLS && call.ending === 'answered') {
+            this.isUpgraded = true
+            leave('other')
+          }
           if (this.isDeclinedLogin(call)) return
           if (call.ending === 'given-up' && isStatementInLine(call) && this.givenUp++ > 0) call.isBehind = true
           context.record(call)
         },
         unread: (reason) => {
           leave(reason)
-          context.unread(reason)
+          this.reportUnread(reason)
         },
         mayHit: (before) => !this.isCatchingUp && context.mayHit(before),
       },

@@ -2,7 +2,7 @@
 import { createServer, type Server, type Socket } from 'node:net'
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import { traitsOf } from '@shared/protocols/protocols'
-import type { Side, UnreadReason } from '@shared/run/records/calls'
+import type { Side } from '@shared/run/records/calls'
 import { listening } from '../lab/processes/ports'
 import { dial } from '../lab/processes/sockets'
 import { Gate, type GateSetting, type GateState } from './relay/gate'
@@ -31,7 +31,7 @@ import type { WatchedPort } from './target'
 export interface Recording {
   call(call: FilteredCall): void
   carried(way: Way, bytes: number): void
-  unread(reason: UnreadReason): void
+  unread: CallContext['unread']
   closedIdle(by: Side, idleMs: number): void
   /** whether timeouts are being measured */
   isTimed(this: void): boolean
@@ -193,9 +193,9 @@ export class Route implements RouteState {
       messageSalt: recording.messageSalt,
       service: target,
       hidesGiveUps: () => this.hidesGiveUps,
-      unread: (reason) => {
+      unread: (reason, name) => {
         this.counts.unread++
-        recording.unread(reason)
+        recording.unread(reason, name)
       },
     }
     const expected = speaks === 'routed' ? { ...expectedOf(null), hasFirstLine: true } : expectedOf(speaks)

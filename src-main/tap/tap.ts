@@ -261,9 +261,10 @@ export class Tap {
       new Address(config, this.gates, {
         connected: () => this.count(address, 'connections', 1),
         carried: (way, bytes) => this.count(address, way === 'up' ? 'sentBytes' : 'receivedBytes', bytes),
-        unread: (reason) => {
+        unread: (unread, unreadProtocol) => {
           const reading = this.readingOf(address)
-          if (reading) reading.unread = reason
+          if (reading && !reading.unreadProtocol)
+            Object.assign(reading, { unread }, unreadProtocol && { unreadProtocol })
         },
         isTimed: () => this.idle !== null,
         salt: () => this.salt,

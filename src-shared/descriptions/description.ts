@@ -156,6 +156,8 @@ export interface Service {
   replicas: number
   replicasFrom: string | null
   speaks: Speaks
+  /** absent = `speaks` is that of its part, or follows from its addresses and from what was seen */
+  hasWrittenSpeaks?: true
   calls: ServiceCall[]
   /** all services that have to be ready before it starts, and all steps that have to have ended */
   after: string[]

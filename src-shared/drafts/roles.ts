@@ -6,11 +6,12 @@ import type { DraftService } from './types'
 const STEP = /migrat(?:e|ions?|or)\b|\b(?:seed|seeder|init|setup)\b/
 const WORKER = /\b(?:workers?|celery\w*|sidekiq|resque|clock|beat|consumer|scheduler|cron|jobs?)\b/
 const WEB = /\b(?:web|www|app|api|server|backend|frontend|gateway|http|proxy|nginx)\b/
-/** of mail, SSH, DNS and LDAP, and of databases, caches and brokers */
+/** of mail, SSH, DNS and LDAP, of databases, caches and brokers, and of gRPC */
 const OTHER_PROTOCOLS = new Set([
   22, 25, 53, 110, 143, 389, 465, 587, 993, 1025, 1433, 1521, 1883, 2181, 2525, 3306, 4222, 5432, 5672, 6379, 6432,
-  7687, 9042, 9092, 11_211, 26_257, 27_017,
+  7687, 9042, 9092, 11_211, 26_257, 27_017, 50_051,
 ])
+const GRPC_SERVER = /^(?!.*\b(?:web|gateway|proxy|client|ui)\b).*\bgrpc\b/
 const NOT_FOR_USERS = /mail|smtp|sql|maria|mongo|redis|postgres|memcache|\b(?:db|database|cache|queue|broker)\b/
 
 const wordsOf = ({ name }: DraftService): string => name.toLowerCase().replaceAll('_', ' ')
@@ -78,6 +79,6 @@ function maySpeakHttp(service: DraftService): boolean {
   const { is, isStep, more, port, ports, published } = service
   if ('use' in is || isStep || more['port'] === 'none') return false
   const main = port ?? ports[0] ?? [...published.values()][0]
-  if (main !== undefined && OTHER_PROTOCOLS.has(main)) return false
+  if ((main !== undefined && OTHER_PROTOCOLS.has(main)) || GRPC_SERVER.test(wordsOf(service))) return false
   return 'run' in is || (is.at !== null && !NOT_FOR_USERS.test(`${wordsOf(service)} ${service.image ?? ''}`))
 }

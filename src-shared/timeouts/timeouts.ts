@@ -5,6 +5,7 @@
 import type { CallKind } from '../run/records/calls'
 import type { Text } from '../languages/text'
 import { type ProtocolName, traitsOf } from '../protocols/protocols'
+import type { UnreadFields } from '../protocols/unread'
 import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
 import type { SlowOutcome, TimeoutAdvice, ValuePlace } from './advice'
 
@@ -27,7 +28,7 @@ export interface Timeouts {
   took_ms: number
 }
 
-export interface LinkTimeouts {
+export interface LinkTimeouts extends UnreadFields {
   /** such as `web->payments` */
   link: string
   /** null = the tap can't read it, so its only call has no name, and `attempts` count connections */

@@ -10,14 +10,14 @@ import { folderWith } from '../folder'
 import { Sandbox } from '../integration/engine/command-line'
 
 /** Returns a compose file whose services run the programs of their names, with a data folder of its own. */
-function projectOf(services: Record<string, object>) {
+function projectOf(services: Record<string, object>, program = 'unannounced.mjs') {
   const common = { image: BASE_IMAGE, volumes: ['./app.mjs:/app.mjs:ro', 'shared:/shared'] }
   const all = Object.entries(services).map(([key, own]) => [
     key,
     { ...common, command: `node /app.mjs ${key}`, ...own },
   ])
   const folder = folderWith({
-    'app.mjs': readFileSync(inRoot('test', 'services', 'unannounced.mjs'), 'utf8'),
+    'app.mjs': readFileSync(inRoot('test', 'services', program), 'utf8'),
     Dockerfile: `FROM ${BASE_IMAGE}\nEXPOSE 8080\n`,
     'compose.yaml': JSON.stringify({ services: Object.fromEntries(all), volumes: { shared: {} } }),
   })
@@ -57,6 +57,23 @@ describe('the shop', () => {
     })
     expect(steps.filter(({ step }) => step === 'link')).toHaveLength(6)
     expect(sandbox.leftovers()).toEqual({ processes: [], labs: [] })
+  })
+})
+
+describe('a project with a published gRPC server', () => {
+  const { sandbox, file } = projectOf(
+    { gate: { ports: ['8080:8080'], depends_on: ['tally'] }, tally: { ports: ['8081:8080'], expose: [8883] } },
+    'turnstile.mjs',
+  )
+
+  it('has an application there, of which no page is asked, and names what it can’t read', async () => {
+    const { ok, steps } = await tried(sandbox, file)
+    expect({ ok, warnings: warningsIn(steps) }).toEqual({ ok: true, warnings: [] })
+    expect(surveyIn(sandbox)).toMatchObject({
+      gate: { speaks: 'http', calls: ['tally'], page: '/' },
+      tally: { mainPort: 8080, speaks: 'grpc', page: null },
+    })
+    expect(steps.map(({ answer }) => answer)).toContain('gate→tally uses MQTT, which the lab can’t read.')
   })
 })
 

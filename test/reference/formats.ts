@@ -156,7 +156,10 @@ const descriptions: Format = {
     'services.NAME.settings': { ...SETTINGS, initial: 'those of the part' },
     'services.NAME.cwd': { initial: '`.`' },
     'services.NAME.port': { initial: 'a free port; for a container, the one that it listens on' },
-    'services.NAME.speaks': { initial: '`http` if it is called or checked over HTTP, otherwise `tcp`' },
+    'services.NAME.speaks': {
+      initial:
+        '`http` if it is called or checked over HTTP, `grpc` if it was seen to get only such calls, otherwise `tcp`',
+    },
     'services.NAME.readyWithin': { initial: 'that of the description' },
     'services.NAME.delay': DELAY,
     'services.NAME.answers.NAME.delay': { ...DELAY, initial: 'that of the service' },

@@ -14,6 +14,7 @@ import { type Part, type Parts, withOwnParts } from '@shared/descriptions/sectio
 import { SHIPPED_SYSTEMS } from '@shared/descriptions/shipped'
 import { inRoot } from '../../setup/places.mjs'
 import { findProject } from './projects'
+import { withRememberedProtocols } from './seen-protocols'
 import { currentSurvey } from './surveys'
 import { descriptionBeside } from './compose-files'
 import { fileErrorText, readFolder, readTextFile, remembered, sha256Of } from '../../files/text-files'
@@ -73,7 +74,7 @@ export function readSystem(reference: string, folder: string): SystemFile {
 }
 
 /**
- * Parses a description, whose services may use parts. A compose project is as its stored survey has found it.
+ * Parses a description, whose services may use parts. It has what earlier trials and runs have found out.
  * @param folder of its file, to which the paths of own parts and compose files are relative; absent = it can't use any
  */
 export function parseSystem(text: string, folder?: string): ParsedDescription {
@@ -82,7 +83,8 @@ export function parseSystem(text: string, folder?: string): ParsedDescription {
   const parts = withOwnParts(shippedParts, own, (source) => findProject(source, folder))
   const { description, problems } = parseDescription(text, parts)
   const survey = description?.compose && currentSurvey(description, folder)
-  return { description: survey ? withSurvey(description, survey) : description, problems }
+  const surveyed = survey ? withSurvey(description, survey) : description
+  return { description: surveyed && withRememberedProtocols(surveyed, folder), problems }
 }
 
 /** Returns what a service can `use`: the files in `resources/systems/parts`, and the systems that ship with `offers`. */

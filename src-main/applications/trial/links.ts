@@ -5,12 +5,14 @@ import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import { endsOf } from '@shared/run/figures/impact'
 import type { Service, ServiceCall } from '@shared/descriptions/description'
 import { originOf, originText, takesVariables } from '@shared/descriptions/sections/origins'
+import { type UnreadLink, unreadSentences } from '@shared/protocols/unread'
 import type { Use } from '../../cluster/link-use'
 import { howToLink } from '../links/bypasses'
+import { rememberProtocols } from '../loading/seen-protocols'
 import { certificateHint } from '../third-parties/findings'
 import { isOptionalLink, standInLinks } from '../third-parties/unused-stand-ins'
 import type { RunningTrial } from './running'
-import { ASK_EVERY_MS, type SentTo } from './steps'
+import { ASK_EVERY_MS, type GivenStep, type SentTo } from './steps'
 
 const say = message.services.trial
 const ofWorkers = message.workers.trial
@@ -67,6 +69,24 @@ export async function checkLinks(trial: RunningTrial, callers: readonly Service[
   }
   for (const { link, isDescribed, what, remedy } of trial.bypasses.values())
     trial.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
+  for (const name of rememberProtocols(trial.options, trial.useSinceStart))
+    if (!trial.options.description.compose)
+      trial.report({ step: 'link', node: name, answer: say.speaksGrpc(name), ok: true, remedy: say.writeSpeaks(name) })
+  for (const step of unreadSteps(trial, links)) trial.report(step)
+}
+
+/** Says what each link carries that the tap can't read. The links of a survey pass no tap, so the bridge has read them. */
+function unreadSteps({ useSinceStart, system }: RunningTrial, written: readonly WrittenLink[]): GivenStep[] {
+  const all: UnreadLink[] = [
+    ...written.map(({ link }) => ({ ...useSinceStart.of(link), link, isPart: useSinceStart.of(link).calls > 0 })),
+    ...(system.containers?.links.seen() ?? []).flatMap((one) =>
+      one.from === one.to ? [] : { ...one, link: `${one.from}->${one.to}`, isPart: one.protocol !== undefined },
+    ),
+  ]
+  return all.flatMap((one) => {
+    const [answer, remedy] = unreadSentences([one])
+    return answer && remedy ? { step: 'link', request: one.link, answer, ok: true, remedy } : []
+  })
 }
 
 /** Warns of each service that neither a request nor a link leads to. */

@@ -7,11 +7,13 @@ import type { Text } from '@shared/languages/text'
 import { isHelper } from '@shared/descriptions/compose/helpers'
 import { type Container, projectOf } from '@shared/descriptions/compose/project'
 import { contextOf } from '@shared/descriptions/texts/contexts'
+import type { Service } from '@shared/descriptions/description'
+import { SEEN_PROTOCOL } from '@shared/descriptions/seen-protocols'
 import type { SeenLink } from '../compose/links'
 import { userProjectOf } from '../compose/user-project'
 import type { Repeating } from './requests'
 import type { RunningTrial } from './running'
-import type { GivenStep } from './steps'
+import { type GivenStep, REPORTED_WITHIN_MS } from './steps'
 import type { ProjectWatch, Watched } from './watch'
 
 const say = message.surveys.pages
@@ -54,7 +56,12 @@ export async function findPages(
   const own = candidates.filter((candidate) => !candidate.isHelper)
   const ask = async (some: Candidate[]): Promise<Asked[]> =>
     (await Promise.all(some.map((candidate) => bestAnswerOf(trial, candidate, repeating)))).flatMap((one) => one ?? [])
-  const asked = await ask(own)
+  // The calls that the first pages cause show which of the other services have no pages at all.
+  const needed = own.filter((candidate) => own.some(({ one }) => needs(one.service, nameOf(candidate))))
+  const asked = await ask(own.filter((candidate) => !needed.includes(candidate)))
+  if (needed.length > 0) await delay(REPORTED_WITHIN_MS)
+  asked.push(...(await ask(needed)))
+  asked.sort((a, b) => watch.all.indexOf(a.one) - watch.all.indexOf(b.one))
   const leftOut = asked.some(isGood) ? helpers : []
   if (!asked.some(isGood)) asked.push(...(await ask(helpers)))
   const good = asked.filter(isGood)
@@ -96,6 +103,7 @@ export function innerAmong(
   return new Map(inner.length < withPage.length ? inner : [])
 }
 
+const needs = ({ after, composed }: Service, name: string): boolean => [...after, ...composed!.named].includes(name)
 const nameOf = ({ one }: { one: Watched }): string => one.service.name
 const isGood = ({ answer: { status } }: Asked): boolean => status !== null && status < 300
 const listens = ({ service, sockets }: Watched): boolean =>
@@ -130,7 +138,7 @@ async function bestAnswerOf(trial: RunningTrial, candidate: Candidate, repeating
   const place = contextOf(trial.system.contexts, one.node.id).places.find(({ id }) => id === one.node.id)!
   const names = new Map(Object.entries(one.service.composed!.ports).map(([name, number]) => [number, name]))
   let first: Asked | null = null
-  for (const port of ports)
+  for (const port of ports.filter((number) => !isWithoutPages(trial, one.service, number)))
     for (const path of paths) {
       const hostPort = place.ports[names.get(port)!]!.own
       const answer = await lastAnswer(hostPort, path, repeating)
@@ -140,6 +148,13 @@ async function bestAnswerOf(trial: RunningTrial, candidate: Candidate, repeating
       first ??= asked
     }
   return first
+}
+
+/** Whether this trial or an earlier one has seen gRPC at a port, and no HTTP/1. */
+function isWithoutPages(trial: RunningTrial, { name, speaks, composed }: Service, port: number): boolean {
+  const seen = trial.system.containers!.links.seen().filter((link) => link.to === name && link.port === port)
+  const isKnown = speaks === SEEN_PROTOCOL && port === Object.values(composed!.ports)[0]
+  return (isKnown || seen.some(({ protocol }) => protocol === SEEN_PROTOCOL)) && !seen.some(({ isHttp }) => isHttp)
 }
 
 /** @param hasPages false = another step warns that the project has no requests */

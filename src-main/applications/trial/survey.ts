@@ -1,6 +1,7 @@
 /** Concludes from what a trial has seen of a compose project what its services are, and which links they have. */
 import type { ProjectSurvey } from '@shared/descriptions/compose/survey'
 import type { Service, ServiceSurvey } from '@shared/descriptions/description'
+import { type Speaks, traitsOf } from '@shared/protocols/protocols'
 import type { SeenLink } from '../compose/bridge/messages'
 import { FIRST_CHOSEN_PORT } from '../compose/sockets'
 import type { Page } from './pages'
@@ -42,10 +43,7 @@ export function surveyServices(
     const survey: ServiceSurvey = {
       ports,
       mainPort,
-      speaks:
-        speaksHttp(mainPort, incoming, one.page) || (incoming.length === 0 && before?.speaks === 'http')
-          ? 'http'
-          : 'tcp',
+      speaks: protocolAt(mainPort, incoming, one.page) ?? (incoming.length === 0 ? before?.speaks : null) ?? 'tcp',
       isStep: one.isStep,
       calls: united(before?.calls, calledIn(links)),
       after: united(before?.after, [...calledIn(atStart), ...one.awaitedSteps]),
@@ -82,11 +80,15 @@ function mainPortOf(
   return likely.find((port) => typeof port === 'number' && ports.includes(port)) ?? null
 }
 
-/** Only the main port counts, since the links to the others carry plain TCP. */
-function speaksHttp(mainPort: number | null, incoming: readonly SeenLink[], page: Page | null): boolean {
-  return [...incoming.filter(({ isHttp }) => isHttp), ...(page ? [page] : [])].some(
-    ({ port }) => mainPort === null || port === mainPort,
-  )
+/**
+ * Returns the protocol of an application; null = none was seen, as with a store, whose connections the tap recognizes.
+ * Only the main port counts, since the links to the others carry plain TCP.
+ */
+function protocolAt(mainPort: number | null, incoming: readonly SeenLink[], page: Page | null): Speaks | null {
+  const isMain = ({ port }: { port: number }): boolean => mainPort === null || port === mainPort
+  const links = incoming.filter(isMain)
+  if ((page && isMain(page)) || links.some(({ isHttp }) => isHttp)) return 'http'
+  return links.find(({ protocol }) => traitsOf(protocol).callsApplication)?.protocol ?? null
 }
 
 const united = (before: readonly string[] = [], now: readonly string[]): string[] =>

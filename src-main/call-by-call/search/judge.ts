@@ -4,6 +4,7 @@ import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import type { Effects, FaultTally } from '@shared/call-by-call/effects'
 import type { Attempt } from '@shared/run/records/attempt'
+import type { UnreadLink } from '@shared/protocols/unread'
 import { findingsOf, listedEffects, shownSending } from './findings'
 import { type Gaps, hasUnseenEffects, listGaps } from './not-seen'
 import { type RequestSurvey, type Survey, surveyOf } from './survey'
@@ -15,7 +16,7 @@ const say = message.footprints.inconclusive
 export function judgeEffects(
   plan: Plan,
   attempts: readonly Attempt[],
-  unreadLinks: readonly string[] = [],
+  unreadLinks: readonly UnreadLink[] = [],
 ): Effects & Pick<Gaps, 'blindSpots'> {
   const survey = surveyOf(plan, attempts)
   const all = findingsOf(survey)

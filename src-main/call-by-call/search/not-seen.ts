@@ -7,6 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'
+import { type UnreadLink, unreadSentences } from '@shared/protocols/unread'
 import { briefName, handsWorkOn } from './calls'
 import { effectKey } from './columns'
 import { isRowUpdate, nameOf } from './effects'
@@ -37,7 +38,7 @@ export function listGaps(
   plan: Plan,
   { requests }: Survey,
   attempts: readonly Attempt[],
-  unreadLinks: readonly string[],
+  unreadLinks: readonly UnreadLink[],
 ): Gaps {
   const footprints = requests.flatMap(({ footprint }) => footprint ?? [])
   const unreadStores = footprints.flatMap(({ calls, example }) =>
@@ -58,7 +59,11 @@ export function listGaps(
   const spot = (kind: BlindSpotKind, names: readonly string[], sentenceOf: (all: string[]) => Text): BlindSpot[] =>
     named(names, sentenceOf).map((sentence) => ({ kind, names: [...new Set(names)], sentence }))
   const blindSpots = [
-    ...spot('unread-links', unreadLinks, say.unreadLinks),
+    ...spot(
+      'unread-links',
+      unreadLinks.map(({ link }) => link),
+      (links) => message.grammar.sentences([say.unreadLinks(links), ...unreadSentences(unreadLinks)]),
+    ),
     ...spot('unseen-effects', unreadStores, say.unreadStores),
     ...requests.filter(hasUnseenEffects).flatMap((one) => spot('unseen-effects', [one.name], () => whyUnseen(one))),
     ...unseen.flatMap((one) => (isCounted(one) ? [] : spot('unseen-effects', [one.store], () => unseenSentence(one)))),

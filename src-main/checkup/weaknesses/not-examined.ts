@@ -4,6 +4,8 @@ import { has } from '@shared/plan/capabilities'
 import { requestsSent } from '@shared/workload/workload'
 import { type CheckupRow, isJudged } from '@shared/checkup/checkup'
 import type { NotExamined } from '@shared/checkup/weaknesses'
+import { unreadSentences } from '@shared/protocols/unread'
+import { hasCalls } from '@shared/run/figures/impact'
 import { feedsIn, promisesOf } from '../base-plan'
 import { dataKept } from '../experiments/expectations'
 import type { Basis } from '../experiments/experiment'
@@ -43,7 +45,7 @@ function links(attempts: readonly ExperimentRuns[], { control }: Basis): NotExam
   const unused = control?.unused_links ?? []
   const unread = (control?.links ?? [])
     .filter((one) => one.unread && !unused.includes(one.link))
-    .map(({ link }) => link)
+    .map((one) => ({ ...one, isPart: hasCalls(one) }))
   const usersOf = (link: string): string[] =>
     attempts.flatMap(({ id, runs }) =>
       runs.some(({ report }) => report.faults.length > 0 && report.unused_links?.includes(link) === false) ? id : [],
@@ -54,7 +56,11 @@ function links(attempts: readonly ExperimentRuns[], { control }: Basis): NotExam
     ...listed('links', idle, message.checkups.page.unused),
     ...listed('links', fallbacks, (names) => say.onlyInFaults(names, [...new Set(names.flatMap(usersOf))])),
     ...listed('links', feedsIn(control), say.feeds),
-    ...listed('links', unread, say.unread),
+    ...listed(
+      'links',
+      unread.map(({ link }) => link),
+      (names) => message.grammar.sentences([say.unread(names), ...unreadSentences(unread)]),
+    ),
   ]
 }
 

@@ -9,6 +9,7 @@ import {
 } from '@shared/run/figures/impact'
 import type { Timeline } from '@shared/run/timeline'
 import { ascending } from '@shared/stats/quantiles'
+import { unreadFieldsOf } from '@shared/protocols/unread'
 import type { FaultFinding } from '../faults'
 import { namesSent, periodOf, type TimedPeriod } from '../impact'
 import { type Interval, roundToUs } from '../intervals'
@@ -52,7 +53,7 @@ export function judgeLinks(
     return {
       link: seen.link,
       ...protocolFields(seen.protocol),
-      ...(seen.unread && { unread: seen.unread }),
+      ...unreadFieldsOf(seen.traffic),
       ...(seen.isFeed && { feed: true as const }),
       used_by: usedBy,
       ...(seen.background.routes.length > 0 && { background: seen.background.routes }),

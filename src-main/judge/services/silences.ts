@@ -115,7 +115,7 @@ const calledOf = ({ link }: SeenLink, { plan }: ServicesContext): PlanService =>
 const endOf = ({ toMs }: Interval, { run }: ServicesContext): number | null => (toMs < run.horizonMs ? toMs : null)
 
 const readingsWith = (
-  field: keyof Omit<TimedTraffic, 'link' | 'atMs' | 'unread'>,
+  field: keyof Omit<TimedTraffic, 'link' | 'atMs' | 'unread' | 'unreadProtocol'>,
   { traffic }: SeenLink,
 ): Float64Array =>
   Float64Array.from(

@@ -154,7 +154,7 @@ export class DescribedProject implements ComposeSection {
         ...service,
         composed: {
           ...composed,
-          written: { ...written, calls, after, speaks: isAsked || speaks === 'http' ? speaks : written.speaks },
+          written: { ...written, calls, after, speaks: isAsked || speaks !== 'tcp' ? speaks : written.speaks },
           expected: {
             ...expected,
             calls: isContainer(service) ? this.reachedBy(name, all) : [],
@@ -210,7 +210,7 @@ export class DescribedProject implements ComposeSection {
       expected: {
         ports,
         mainPort,
-        speaks: this.partLike(own) ? 'tcp' : 'http',
+        speaks: map.has('speaks') && service.speaks !== 'tcp' ? service.speaks : this.partLike(own) ? 'tcp' : 'http',
         isStep: this.isAwaited(own),
         calls: [],
         page: null,

@@ -55,15 +55,6 @@ export const impact = {
     notAttributed: (links: readonly string[]) =>
       `The baseline doesn’t show which requests cause the calls on ${listed(links)}, so these are divided by all requests.`,
     notRead: 'Links whose calls the lab can’t read show sent bytes and new connections, divided by all requests.',
-    /** @param isPart the link also has calls that were read */
-    unread: {
-      tls: (link: string, isPart: boolean) =>
-        isPart ? `Some connections on ${link} use TLS, so their calls are not counted.` : `${link} uses TLS.`,
-      other: (link: string, isPart: boolean) =>
-        isPart
-          ? `Some connections on ${link} use a protocol that the lab can’t read, so their calls are not counted.`
-          : `${link} uses a protocol that the lab can’t read.`,
-    },
     background: (from: string, to: string, routes: readonly string[]) =>
       `${from} also calls ${to} in the background (${routes.join(', ')}); these calls are not counted.`,
     partOf: (fault: string) => `a part of ${fault}`,

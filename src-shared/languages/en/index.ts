@@ -101,6 +101,7 @@ import { timeoutValues } from './timeout-values'
 import { timeouts } from './timeouts'
 import { toldFaults } from './told-faults'
 import { training } from './training'
+import { unreadLinks } from './unread-links'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
@@ -214,6 +215,7 @@ export const texts = {
   timeouts,
   toldFaults,
   training,
+  unreadLinks,
   usage,
   versions,
   warming,

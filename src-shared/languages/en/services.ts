@@ -90,6 +90,8 @@ export const services = {
       `Correct ready, or allow more time with readyWithin. The output of ${node} ends: ${output}`,
     usualPort: (from: string, to: string, port: number) =>
       `The output of ${from} names port ${port}, the usual one of ${to}. If ${from} always uses it, add calls: { ${to}: ${port} }.`,
+    demandsTls: (from: string, to: string) =>
+      `The output of ${from} says that it demands TLS, which ${to} doesn't offer. Add settings: { tls: true } to services.${to}, or turn TLS off in ${from}. The lab can read calls only without it.`,
     listensElsewhere: (ports: string, port: number) => `it listens on port ${ports}, not on ${port}`,
     passPort: (port: number) =>
       `Let it take its port from PORT, or pass \${port} in its command. If it can only use this one, write port: ${port}.`,
@@ -113,6 +115,9 @@ export const services = {
         ...(connections > 0 ? [plural(connections, 'connection')] : []),
         plural(bytes, 'byte'),
       ].join(', '),
+    speaksGrpc: (service: string) => `${service} speaks gRPC`,
+    writeSpeaks: (service: string) =>
+      `Faultline remembers that on this computer. For others, add speaks: grpc to services.${service}.`,
     unused: 'no request has used this link, so a fault on it may reach nothing',
     onlyChecks: 'only health checks have used this link, so a fault on it may reach no request',
     unreached: (service: string) =>

@@ -209,7 +209,7 @@ export const weaknesses = {
     notRun: 'Not run yet.',
     moreExperiments: (ids: string[]) => `${few(ids)}: No result either; the table of experiments says why.`,
     unread: (links: string[]) =>
-      `Single calls on ${listed(links)} could not be read, because of TLS or an unknown protocol. Retries and wasted calls there went unnoticed.`,
+      `Single calls on ${listed(links)} could not be read, so retries and wasted calls there went unnoticed.`,
     onlyInFaults: (links: string[], ids: string[]) =>
       `${listed(links)} carried traffic only during faults (${few(ids)}), so the usual faults were not tried there.`,
     feeds: (links: string[]) =>

@@ -51,11 +51,6 @@ export const impact: typeof en.impact = {
     attributed: '调用次数除以在基线中引起这些调用的请求数。',
     notAttributed: (links) => `从基线看不出 ${joined(links)} 上的调用由哪些请求引起，所以除以全部请求数。`,
     notRead: '无法解析调用的链路显示发送的字节数和新建连接数，均除以全部请求数。',
-    unread: {
-      tls: (link, isPart) => (isPart ? `${link} 上有部分连接使用 TLS，其中的调用未计入。` : `${link} 使用了 TLS。`),
-      other: (link, isPart) =>
-        isPart ? `${link} 上有部分连接使用了无法解析的协议，其中的调用未计入。` : `${link} 使用了无法解析的协议。`,
-    },
     background: (from, to, routes) => `${from} 还会在后台调用 ${to}（${routes.join('、')}），这些调用不计入。`,
     partOf: (fault) => `${fault}（部分时段）`,
     unseen: {

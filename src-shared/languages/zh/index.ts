@@ -102,6 +102,7 @@ import { timeoutValues } from './timeout-values'
 import { timeouts } from './timeouts'
 import { toldFaults } from './told-faults'
 import { training } from './training'
+import { unreadLinks } from './unread-links'
 import { usage } from './usage'
 import { versions } from './versions'
 import { warming } from './warming'
@@ -215,6 +216,7 @@ export const texts: typeof en.texts = {
   timeouts,
   toldFaults,
   training,
+  unreadLinks,
   usage,
   versions,
   warming,

@@ -83,6 +83,8 @@ export const services: typeof en.services = {
     notReady: (node, output) => `请改正 ready，或用 readyWithin 延长等待时间。${node} 输出的结尾：${output}`,
     usualPort: (from, to, port) =>
       `${from} 的输出提到了端口 ${port}，这是 ${to} 的默认端口。如果 ${from} 总是使用该端口，请添加 calls: { ${to}: ${port} }。`,
+    demandsTls: (from, to) =>
+      `${from} 的输出表明它要求 TLS，而 ${to} 没有提供。请在 services.${to} 中加上 settings: { tls: true }，或在 ${from} 中关闭 TLS。只有不使用 TLS 时，实验室才能解析调用。`,
     listensElsewhere: (ports, port) => `它监听的是端口 ${ports}，而不是 ${port}`,
     passPort: (port) => `请让它从 PORT 读取端口，或在命令中传入 \${port}。如果它只能用这个端口，请写 port: ${port}。`,
     otherHost: (port) => `它监听了端口 ${port}，但地址不是 127.0.0.1`,
@@ -102,6 +104,9 @@ export const services: typeof en.services = {
     used: (calls, connections, bytes) =>
       `${calls > 0 ? `${calls} 次调用，` : ''}${connections > 0 ? `${connections} 个连接，` : ''}${bytes} 字节`,
     unused: '没有请求用到这条链路，其上的故障可能不起作用',
+    speaksGrpc: (service) => `${service} 使用 gRPC`,
+    writeSpeaks: (service) =>
+      `Faultline 已在这台电脑上记住这一点。要让其他电脑也知道，请在 services.${service} 中加上 speaks: grpc。`,
     onlyChecks: '这条链路上只有健康检查，所以它上面的故障可能影响不到任何请求',
     unreached: (service) => `没有请求发往 ${service}，也没有服务调用它，所以它的故障不会影响任何人`,
     linkOrRemove: (service) =>

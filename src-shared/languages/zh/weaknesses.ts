@@ -152,7 +152,7 @@ export const weaknesses: typeof en.weaknesses = {
     experiments: (ids, why) => `${few(ids)}：${why}`,
     notRun: '尚未运行。',
     moreExperiments: (ids) => `${few(ids)}：同样没有结果，原因见实验表格。`,
-    unread: (links) => `${listed(links)} 使用 TLS 或未知协议，读不到单次调用，因此发现不了其中的重试和无用调用。`,
+    unread: (links) => `${listed(links)} 上读不到单次调用，因此发现不了其中的重试和无用调用。`,
     onlyInFaults: (links, ids) => `${listed(links)} 只在故障期间（${few(ids)}）有流量，因此没有在那里尝试常规故障。`,
     feeds: (links) =>
       `${listed(links)} 上有推送。推送中断时用户是否读到过期数据、事后是否漏掉事件，只有请求或检查对此做了验证才看得出来。`,

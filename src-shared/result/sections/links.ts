@@ -1,6 +1,7 @@
 /** The calls between services for each request of a user, and the timeouts that the callers really use. */
 import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
+import { unreadSentences } from '../../protocols/unread'
 import { endsOf, hasCalls, linkTraits, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
 import type { Report, ReportModel } from '../../run/report'
 import { linkTitle } from '../charts/link-charts'
@@ -84,7 +85,7 @@ function denominators(links: readonly LinkResult[]): string[] {
 }
 
 const unread = (links: readonly LinkResult[]): string[] =>
-  links.flatMap((link) => (link.unread ? say.unread[link.unread](linkTitle(link.link), hasCalls(link)) : []))
+  unreadSentences(links.map((link) => ({ ...link, isPart: hasCalls(link) }))).map((one) => translated(one))
 
 const ROUTES_SHOWN = 3
 

@@ -1,7 +1,9 @@
 /** The first part of a result with timeouts: the map, the flags, what was not measured, and the waterfalls. */
 import { calleeOf, callerOf } from '../../call-by-call/settings'
 import { texts } from '../../languages'
+import { message } from '../../languages/message'
 import { translated } from '../../languages/translated'
+import { unreadSentences } from '../../protocols/unread'
 import type { ReportModel } from '../../run/report'
 import type { CallGraph } from '../../services/service'
 import type { TimeoutFlag, Timeouts } from '../../timeouts/timeouts'
@@ -82,9 +84,15 @@ export function timeoutFlags({ report: { timeouts } }: ReportModel): Section | n
 }
 
 export function timeoutGaps({ report: { timeouts } }: ReportModel): Section | null {
-  if (!timeouts?.not_measured.length) return null
-  const items = timeouts.not_measured.map(({ sentence }) => translated(sentence))
-  return section('not-measured', say.gaps, [list(items)], TITLED)
+  const { not_measured: gaps = [], links = [] } = timeouts ?? {}
+  const unread = unreadSentences(links.map((one) => ({ ...one, isPart: one.protocol !== null })))
+  const items = [
+    ...gaps.map(({ sentence }) => sentence),
+    ...(unread.length > 0 ? [message.grammar.sentences(unread)] : []),
+  ]
+  return items.length === 0
+    ? null
+    : section('not-measured', say.gaps, [list(items.map((one) => translated(one)))], TITLED)
 }
 
 export function timeoutWaterfalls({ report: { timeouts } }: ReportModel): Section | null {

@@ -1,5 +1,5 @@
 /** What the faults of a run did to each named request, and to the calls between services. Ratios are 0…1. */
-import type { UnreadReason } from '../records/calls'
+import type { UnreadFields } from '../../protocols/unread'
 import { type ProtocolName, type ProtocolTraits, traitsOf } from '../../protocols/protocols'
 import type { Times } from './response'
 
@@ -77,15 +77,13 @@ export interface RealEnd extends Pick<LongWait, 'ending' | 'error'> {
   ms: number
 }
 
-export interface LinkResult {
+export interface LinkResult extends UnreadFields {
   /** such as `web->payments` */
   link: string
   /** `tcp` also for a database, and for HTTP that the lab can't read, as with TLS */
   speaks: 'http' | 'tcp'
   /** present if its calls are statements */
   protocol?: Exclude<ProtocolName, 'http'>
-  /** why the lab could not read its data, or a part of it if the link has calls */
-  unread?: UnreadReason
   /** the called service sends data on it without being asked, as on a subscription. Any request may depend on that */
   feed?: true
   /** the requests that caused its calls in the baseline; null = that is not known, so all requests count */

@@ -4,6 +4,7 @@
  */
 
 import type { ProtocolName } from '../../protocols/protocols'
+import type { UnreadName, UnreadReason } from '../../protocols/unread'
 import type { TransactionStep } from './transactions'
 
 /**
@@ -138,6 +139,8 @@ export interface LinkTraffic {
   receivedBytes: number
   /** present if the tap could not read some of the caller's data */
   unread?: UnreadReason
+  /** present if it has recognized that data */
+  unreadProtocol?: UnreadName
 }
 
 export type Side = 'caller' | 'server'
@@ -153,8 +156,7 @@ export interface IdleConnection {
   closedBy?: Side
 }
 
-/** `other`: a protocol that the tap doesn't know, such as Kafka's */
-export type UnreadReason = 'tls' | 'other'
+export type { UnreadReason }
 
 /** A longer `request` is shortened before it is stored. */
 export const CALL_NAME_CHARS_MAX = 200

@@ -106,7 +106,11 @@ export class Run {
   judged(section: object = {}, unreadLinks: string[] = []) {
     const callByCall = { requests: [...this.usual.keys()], faults: null, orSimilar: false, as: 'reset', ...section }
     const plan = { callByCall, workload: { requests: this.requests }, cluster: { services: [] } } as unknown as Plan
-    const effects = judgeEffects(plan, this.attempts, unreadLinks)
+    const effects = judgeEffects(
+      plan,
+      this.attempts,
+      unreadLinks.map((link) => ({ link })),
+    )
     const tally = Object.entries(effects.requests[0]!.faults).filter(([, count]) => count > 0)
     return {
       ...effects,

@@ -71,7 +71,7 @@ it.each<[string, Case, RegExp]>([
   ['no connection closed', { fault: 'slow-close', counts: { up: 5 } }, /was closed/],
   ['no call was drawn', { fault: 'http-error', counts: errors(3, 0) }, /none of 3 calls/],
   ['its hook left all calls alone', { fault: 'http-error', counts: errors(0, 0, 5) }, /none of 5 calls met/],
-  ['the link carries TLS', { fault: 'http-error', counts: { ...errors(0, 0), unread: 4 } }, /TLS, HTTP\/2/],
+  ['the link carries TLS', { fault: 'http-error', counts: { ...errors(0, 0), unread: 4 } }, /TLS or another protocol/],
   ['its statements use TLS', { fault: 'lost-call', values: { statement: 'COMMIT' }, counts: { unread: 4 } }, /TLS/],
   ['too few calls began during it', counted({ nth: 5 }, 7, 4), /met 4 matching calls, but not number 5/],
   ['its call was given up before the answer', counted({ nth: 5 }, 39, 40), /no answer to call number 5 /],

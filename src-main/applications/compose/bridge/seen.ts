@@ -1,5 +1,6 @@
 /** Counts the connections that containers open, and those that an ambassador should not have accepted. */
 import type { ClosedConnections, ClosingReason } from '@shared/run/figures/interventions'
+import { Onlooker, type Recognized } from '../../../tap/onlooker'
 import type { BridgeReport, SeenLink } from './messages'
 
 const REPORT_AFTER_MS = 50
@@ -7,6 +8,8 @@ const REPORT_AFTER_MS = 50
 const HTTP1 = /^[A-Z]{3,16} (?:\/|\*|https?:)\S*(?: HTTP\/1\.|$)/
 const LOOKED_AT_BYTES = 1_024
 const ROUTES_MAX = 100
+/** The protocol of a link is taken from its first connections. */
+const READ_CONNECTIONS_MAX = 20
 
 export const beginsHttp1 = (first: Buffer): boolean => HTTP1.test(first.toString('latin1', 0, LOOKED_AT_BYTES))
 
@@ -25,10 +28,11 @@ export class ConnectionCounts {
 
   constructor(private readonly report: (report: BridgeReport) => void) {}
 
-  /** @returns functions that say that the connection has begun with an HTTP/1 request, and that bytes have passed no tap */
+  /** @returns functions that say that the connection has begun with an HTTP/1 request, and which bytes have passed no tap */
   connected(way: Omit<SeenLink, 'isHttp' | 'connections' | 'bytes' | 'calls'>): {
     speaksHttp(): void
     sent(chunk: Buffer): void
+    received(chunk: Buffer): void
   } {
     const name = `${way.from} ${way.to} ${way.port}`
     const link = this.links.get(name) ?? { ...way, isHttp: false, connections: 0, bytes: 0, calls: {} }
@@ -38,11 +42,14 @@ export class ConnectionCounts {
       this.reportSoon()
     }
     change({ connections: link.connections + 1 })
+    const recognized = (found: Recognized): void => change(found.unread && link.unread_protocol ? {} : found)
+    const onlooker = !way.isKnown && link.connections <= READ_CONNECTIONS_MAX ? new Onlooker(recognized) : null
     const sent = (chunk: Buffer): void => {
+      onlooker?.see('fromCaller', chunk)
       if (beginsHttp1(chunk)) countCall(link.calls, chunk)
       change({ bytes: link.bytes + chunk.length })
     }
-    return { speaksHttp: () => change({ isHttp: true }), sent }
+    return { speaksHttp: () => change({ isHttp: true }), sent, received: (chunk) => onlooker?.see('toCaller', chunk) }
   }
 
   /** Reports each address once for a service. */

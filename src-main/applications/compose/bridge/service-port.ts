@@ -58,13 +58,13 @@ export class ServicePort {
     const link = this.config.links.find(({ from }) => from === caller.node)
     const { seen } = this.traffic
     const way = { from: caller.service, to: this.service, port: this.config.number, isKnown: link !== undefined }
-    const { speaksHttp, sent } = seen.connected(way)
+    const { speaksHttp, sent, received } = seen.connected(way)
     void isHttp.then((is) => is && speaksHttp())
     if (owner === null && !caller.isStep && (!link || this.served.includes(link.from)))
       this.keepOpenFor(link?.from ?? null)
     if (!link) {
       for (const chunk of channel.earlyData()) sent(chunk)
-      return this.passUnchanged(channel.on('data', sent))
+      return this.passUnchanged(channel.on('data', sent).on('answer', received))
     }
 
     await this.passToLink(channel, link, `${way.from}->${way.to}`)

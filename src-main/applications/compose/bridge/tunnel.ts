@@ -109,8 +109,8 @@ export class Tunnel<Own extends TunnelMessage, Other extends TunnelMessage> {
   }
 }
 
-/** One connection in a tunnel. It emits `data` as it arrives, even before it has a socket. */
-export class TunnelChannel extends EventEmitter<{ data: [Buffer] }> {
+/** One connection in a tunnel. It emits `data` as it arrives, even before it has a socket, and `answer` for the data of that socket. */
+export class TunnelChannel extends EventEmitter<{ data: [Buffer]; answer: [Buffer] }> {
   private socket: Socket | null = null
   /** the frames that wait for the socket */
   private readonly early: [kind: number, payload: Buffer][] = []
@@ -136,6 +136,7 @@ export class TunnelChannel extends EventEmitter<{ data: [Buffer] }> {
     socket.on('data', (chunk: Buffer) => {
       if (this.isOver) return
       this.send(DATA, chunk)
+      this.emit('answer', chunk)
       this.creditBytes -= chunk.length
       this.isQueueFull = this.mustWait(() => {
         this.isQueueFull = false

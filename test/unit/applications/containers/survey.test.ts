@@ -148,6 +148,18 @@ describe('a survey', () => {
     expect(withOther(3)).toMatchObject({ mainPort: 9100, speaks: 'tcp' })
   })
 
+  it('says gRPC if the main port has got such calls, keeps that without calls, and leaves a store to the tap', () => {
+    const seen = { my_api: { listening: [3000] }, db: { listening: [5432] } }
+    const links = [
+      linkOf('web', 'my_api', 3000, { protocol: 'grpc' }),
+      linkOf('my_api', 'db', 5432, { protocol: 'amqp' }),
+    ]
+    const earlier = surveyWith(seen, { links })
+    expect([earlier.my_api.speaks, earlier.db.speaks]).toEqual(['grpc', 'tcp'])
+    expect(surveyWith(seen, { earlier }).my_api.speaks).toBe('grpc')
+    expect(byName(withSurvey(read().description, { services: earlier })).my_api.speaks).toBe('grpc')
+  })
+
   it('keeps the links of an earlier one', () => {
     const { web } = surveyWith({}, { links: [linkOf('web', 'db', 5432)], earlier: SURVEY.services })
     expect(web.calls).toEqual(['db', 'my_api'])

@@ -1,0 +1,28 @@
+/** The run without a fault may show that a service is a gRPC server. The experiments then treat it as an application. */
+import { descriptionFor, type Systems } from '@shared/descriptions/in-plan'
+import { SEEN_PROTOCOL, withSeenProtocol } from '@shared/descriptions/seen-protocols'
+import { parsePlan } from '@shared/plan/parse'
+import { outlineOfSystem, outlineText } from '@shared/plan/sections/services'
+import { endsOf } from '@shared/run/figures/impact'
+import type { Report } from '@shared/run/report'
+import { applyEdits, setValue } from '@shared/yaml/edit'
+import type { Examined } from './progress'
+
+/** Returns the same object if that run has shown nothing new. */
+export function withProtocolsOf(control: Report | undefined, examined: Examined): Examined {
+  const before = descriptionFor(examined.plan, examined.systems)
+  if (!control?.links || !before) return examined
+  const used = control.links.filter(({ link }) => !control.unused_links?.includes(link))
+  const description = withSeenProtocol(before, ({ name }) => {
+    const inbound = used.filter(({ link }) => endsOf(link)[1] === name)
+    return inbound.length > 0 && inbound.every(({ protocol, unread }) => protocol === SEEN_PROTOCOL && !unread)
+  })
+  if (description === before) return examined
+  const systems: Systems = (reference) => {
+    const found = examined.systems(reference)
+    return found && 'description' in found && found.description === before ? { ...found, description } : found
+  }
+  const outline = outlineText(outlineOfSystem(description))
+  const text = applyEdits(examined.text, [(now) => setValue(now, 'cluster.outline', outline)])
+  return { ...examined, text, systems, plan: parsePlan(text, systems).plan! }
+}

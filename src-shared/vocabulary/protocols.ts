@@ -1,0 +1,16 @@
+/** What the tap can name by the first bytes of a connection, but can't read. */
+export const UNREAD_PROTOCOLS = [
+  'kafka',
+  'amqp-1.0',
+  'nats',
+  'mqtt',
+  'memcached',
+  'websocket',
+  'compressed-mysql',
+  'sql-server',
+  'cassandra',
+  'thrift',
+  'fastcgi',
+  'smtp',
+] as const
+export type UnreadProtocol = (typeof UNREAD_PROTOCOLS)[number]
