@@ -26,12 +26,13 @@ type Network = ReturnType<LabProject['networksOf']>[number]
  * control port is published. So that port works for internal networks too, and while the ambassador has left the others.
  *
  * @param services each with the ports that its ambassador will have. With `own`, that ambassador serves one caller
- * @throws EngineError
+ * @throws EngineError; the reason of `signal`
  */
 export async function startAmbassadors(
   project: LabProject,
   labId: string,
   services: readonly { name: string; ports: readonly number[]; own?: OwnAmbassador }[],
+  signal?: AbortSignal,
 ): Promise<{ token: string; ambassadors: Ambassador[] }> {
   const { engine, labels } = project
   const token = randomBytes(24).toString('base64url')
@@ -39,18 +40,20 @@ export async function startAmbassadors(
   const control = `0-faultline-${labId}`
   if (services.length > 0)
     await engine.call('POST', '/networks/create', { body: { Name: control, Labels: labels }, schema: created })
-  const starts = services.map(async ({ name, ports, own }) => {
+  const start = async ({ name, ports, own }: (typeof services)[number]): Promise<Ambassador> => {
+    signal?.throwIfAborted()
     let controlPort = CONTROL_PORT
     while (ports.includes(controlPort)) controlPort--
     const query = { name: `faultline-${labId}-ambassador-${name}${own ? `.${own.caller}` : ''}` }
-    const body = { ...containerOn(control, controlPort, token), Labels: { ...KEEP_AWAY, ...labels } }
+    const body = { ...containerOn(control, controlPort, token, services.length), Labels: { ...KEEP_AWAY, ...labels } }
     const { Id } = await engine.call('POST', '/containers/create', { query, body, schema: created })
     const networks = project.networksOf(name).map((network) => (own ? { ...network, aliases: [own.alias] } : network))
     const ambassador = new Ambassador(engine, name, Id, controlPort, networks, own?.caller)
     await ambassador.join()
     await engine.call('POST', `/containers/${Id}/start`, { withinMs: STARTED_WITHIN_MS })
     return ambassador
-  })
+  }
+  const starts = services.map((service) => engine.inTurn(() => start(service)))
   await Promise.allSettled(starts) // none may be created after the cleanup
   return { token, ambassadors: await Promise.all(starts) }
 }
@@ -123,7 +126,7 @@ export class Ambassador {
 }
 
 /** The script is in a variable, since an engine in a virtual machine may not be able to mount a file of Faultline. */
-const containerOn = (network: string, controlPort: number, token: string): object => ({
+const containerOn = (network: string, controlPort: number, token: string, count: number): object => ({
   Image: LAB_IMAGE,
   Entrypoint: ['node'],
   Cmd: ['-e', `import('data:text/javascript;base64,' + process.env.${SCRIPT_ENV})`],
@@ -131,6 +134,7 @@ const containerOn = (network: string, controlPort: number, token: string): objec
     `${SCRIPT_ENV}=${Buffer.from(AMBASSADOR_SCRIPT).toString('base64')}`,
     `${AMBASSADOR_ENV.token}=${token}`,
     `${AMBASSADOR_ENV.controlPort}=${controlPort}`,
+    `${AMBASSADOR_ENV.count}=${count}`,
   ],
   User: NOBODY,
   Healthcheck: { Test: ['NONE'] },

@@ -69,7 +69,7 @@ export class Containers {
     opened.sidecars = new Sidecars(cluster, opened.project)
     opened.watch = new EngineWatch(cluster, engine)
     await opened.watch.start(opened.project.labels)
-    opened.links = await ContainerLinks.start(cluster, opened.project, contexts, this.configured)
+    opened.links = await ContainerLinks.start(cluster, opened.project, contexts, this.configured, signal)
   }
 
   createRunner(node: NodeProcess, { description }: PlaceholderContext): ContainerRunner {

@@ -44,10 +44,11 @@ export class ContainerLinks {
     project: LabProject,
     contexts: readonly PlaceholderContext[],
     configured: Configured,
+    signal: AbortSignal,
   ): Promise<ContainerLinks> {
     const links = new ContainerLinks(cluster, project, contexts, configured)
     try {
-      await links.open()
+      await links.open(signal)
       return links
     } catch (error) {
       await links.close()
@@ -115,7 +116,7 @@ export class ContainerLinks {
     return this.bridge.close()
   }
 
-  private async open(): Promise<void> {
+  private async open(signal: AbortSignal): Promise<void> {
     const { project, contexts } = this
     const called = contexts.filter(({ service }) => canBeCalled(service!, this.configured.description))
     for (const { service, places } of called) {
@@ -126,7 +127,7 @@ export class ContainerLinks {
     }
     const wanted = Array.from(this.numbers, ([name, numbers]) => ({ name, ports: [...numbers] }))
     const further = project.ownAmbassadors.map((own) => ({ ...wanted.find(({ name }) => name === own.service)!, own }))
-    const { token, ambassadors } = await startAmbassadors(project, this.cluster.lab.id, [...wanted, ...further])
+    const { token, ambassadors } = await startAmbassadors(project, this.cluster.lab.id, [...wanted, ...further], signal)
     this.ambassadors = ambassadors
     const services = called.map(async (context, at) => ({
       name: context.service!.name,

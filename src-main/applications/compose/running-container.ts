@@ -94,7 +94,10 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     this.container = container.id.slice(0, SHORT_ID_CHARS)
     this.output = new NewLines(logFile)
     this.commands = before?.commands ?? Promise.resolve()
-    this.enqueue('start', () => this.start())
+    // A restart under load must not wait for other containers.
+    const inTurn = (): Promise<void> =>
+      container.watch.engine.inTurn(async () => (this.isEnding ? undefined : this.start()))
+    this.enqueue('start', setting.isSystemUp() ? () => this.start() : inTurn)
   }
 
   get isEnding(): boolean {

@@ -67,7 +67,9 @@ export class Sidecars {
   open({ id, child }: NodeProcess): Promise<void> {
     if (child === null || this.isClosed) return Promise.resolve()
     if (!this.opening.has(child)) {
-      const opened = this.start(id, child).finally(() => this.pending.delete(opened))
+      const opened = this.project.engine
+        .inTurn(async () => (this.isClosed ? undefined : this.start(id, child)))
+        .finally(() => this.pending.delete(opened))
       this.opening.set(child, opened)
       this.pending.add(opened)
     }

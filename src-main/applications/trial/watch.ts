@@ -21,6 +21,8 @@ import type { RunningTrial } from './running'
 const say = message.surveys
 
 const LOOK_EVERY_MS = 150
+/** The kernel walks all its sockets for each table that a sidecar reads, so large projects get fewer looks. */
+const PAUSE_PER_NODE_MS = 25
 const OUTPUT_BYTES_MAX = 256 * 1024
 /** A node that exits this often, although nothing else has changed, will not start. */
 const EXITS_MAX = 5
@@ -122,7 +124,8 @@ export class ProjectWatch {
   }
 
   private async watch(): Promise<void> {
-    for (let isLast = false; !isLast && !this.trial.isOver(); await delay(LOOK_EVERY_MS)) {
+    const pauseMs = Math.max(LOOK_EVERY_MS, PAUSE_PER_NODE_MS * this.all.length)
+    for (let isLast = false; !isLast && !this.trial.isOver(); await delay(pauseMs)) {
       isLast = this.ending.signal.aborted
       await this.look()
       if (this.trial.isOver()) return

@@ -27,6 +27,12 @@ const API_VERSION = '1.41'
 /** Docker Desktop may have to wake its virtual machine first. */
 const GREETING_WITHIN_MS = 15_000
 
+/**
+ * An engine connects containers to networks one after the other. While dozens of starts wait for that, it answers no
+ * question about any of them, and the calls time out.
+ */
+const STARTS_AT_ONCE = 4
+
 const greeting = z.object({
   Version: z.string(),
   ApiVersion: z.string(),
@@ -63,6 +69,9 @@ export class Engine {
   readonly version: string
   /** the architecture of the engine's processor, such as `arm64`; null = it doesn't say */
   readonly architecture: string | null
+  private starting = 0
+  /** resumes the starts that wait for their turn, oldest first */
+  private readonly waiting: (() => void)[] = []
 
   private constructor(
     readonly address: EngineAddress,
@@ -108,6 +117,17 @@ export class Engine {
   ): Promise<T> {
     const schema = request.schema ?? z.unknown().transform(() => undefined as T)
     return this.http.send(method, this.prefix(request.since) + path, request, readerOf(`${method} ${path}`, schema))
+  }
+
+  /** Runs the calls that create or start one of many containers, as soon as few others do. */
+  async inTurn<T>(start: () => Promise<T>): Promise<T> {
+    if (this.starting++ >= STARTS_AT_ONCE) await new Promise<void>((resume) => this.waiting.push(resume))
+    try {
+      return await start()
+    } finally {
+      this.starting--
+      this.waiting.shift()?.()
+    }
   }
 
   /** Resolves when the answer begins. `streams.ts` reads it; destroying it ends the request. @throws EngineError */

@@ -33,7 +33,7 @@ import { readKind } from './workers'
 
 const say = message.services.description
 
-export const SERVICES_MAX = 20
+export const SERVICES_MAX = 30
 /** A link is named `web->db`, and its proxy `web1-db`, so names have no dashes. */
 const NAME = /^[A-Za-z]\w{0,29}$/
 /** The port of a service that is no part. */
@@ -81,7 +81,7 @@ const ALL_KEYS = [...new Set([...KINDS, ...Object.values(KEYS).flat()])]
 export const speaksField = choice<Speaks>({
   help: say.help.speaks,
   options: SPEAKS,
-  synonyms: { postgres: 'postgresql', mariadb: 'mysql', valkey: 'redis' },
+  synonyms: { postgres: 'postgresql', mongo: 'mongodb', rabbitmq: 'amqp', mariadb: 'mysql', valkey: 'redis' },
 })
 
 const fields = {
@@ -125,7 +125,7 @@ export function readServices(root: PlanMap, whole: Description, parts: Parts, co
   for (const service of services) {
     const map = maps.get(service.name)!
     service.calls = callsOf(service, readCalls(map, service, [...maps.keys()], withOrigin), services, map)
-    if (!map.has('speaks') && !map.has('use') && isCalledOverHttp(service, services)) service.speaks = 'http'
+    if (!map.has('speaks') && !map.has('use')) service.speaks = protocolInUrls(service, services) ?? service.speaks
     if (service.at?.isTls) service.description.offers['url'] = { kind: 'by-node', ...forAll('https://${address}') }
     if (map.has('use')) useAccountsOfCallers(service, services, services.flatMap(textsOf), map)
   }
@@ -257,7 +257,8 @@ function readOwn(
     kind,
     replicas,
     replicasFrom,
-    speaks: map.readOptional('speaks', speaksField) ?? (isHttp ? 'http' : 'tcp'),
+    speaks: map.readOptional('speaks', speaksField) ?? (scheme === 'grpc' ? scheme : isHttp ? 'http' : 'tcp'),
+    ...(map.has('speaks') && { hasWrittenSpeaks: true }),
     calls: [],
     after: [],
     readyLine,
@@ -362,10 +363,12 @@ function portsBehind(offer: string, description: Description): string[] {
   return description.ports.filter((port) => namesIn(value.each).some((name) => name.split('.')[0] === port))
 }
 
-const isCalledOverHttp = ({ name }: Service, services: readonly Service[]): boolean =>
-  services
-    .flatMap(textsOf)
-    .some((written) => new RegExp(`http://\\$\\{${name}[.}]|\\$\\{${name}\\.url\\}`).test(written))
+/** Returns the protocol that the URLs of a service name in its callers' texts, as `grpc://${cart}` does. */
+function protocolInUrls({ name }: Service, services: readonly Service[]): Speaks | null {
+  const isWritten = (pattern: string): boolean => services.flatMap(textsOf).some((one) => new RegExp(pattern).test(one))
+  if (isWritten(`grpc://\\$\\{${name}[.}]`)) return 'grpc'
+  return isWritten(`http://\\$\\{${name}[.}]|\\$\\{${name}\\.url\\}`) ? 'http' : null
+}
 
 function checkTogether({ source }: PlanMap, services: readonly Service[]): void {
   const [led, second] = services.filter(({ description }) => description.status !== null)

@@ -14,11 +14,16 @@ import { Gate } from '../../../tap/relay/gate'
 import { Holder, holdPorts } from '../../../tap/relay/holder'
 import { PortWatch } from '../../../tap/relay/port-watch'
 import { isLookupConfirmed } from './lookups'
-import { ALIVE_EVERY_MS, type FromBridge, type FromAmbassador, type LookUp, AMBASSADOR_ENV } from './messages'
+import { type FromBridge, type FromAmbassador, type LookUp, AMBASSADOR_ENV } from './messages'
 import { type TunnelChannel, Tunnel } from './tunnel'
 
-const BRIDGE_WITHIN_MS = 120_000
+/** The bridge connects only when the last ambassador has started. */
+const BRIDGE_WITHIN_MS = 600_000
 const TOKEN_WITHIN_MS = 10_000
+/** All ambassadors together send about 200 signs of life a second. Each takes the processor in three processes. */
+const ALIVE_EVERY_MS = { min: 50, perAmbassador: 5, max: 200 }
+/** With more ambassadors, each starts its second thread only for its first drop, which then begins a little later. */
+const EARLY_HOLDERS_MAX = 12
 const [LOOK_UP_FOR_MS, LOOK_UP_EVERY_MS, ANSWER_WITHIN_MS] = [10_000, 20, 200]
 
 type State = Extract<FromBridge['message'], { type: 'state' }>
@@ -62,7 +67,10 @@ if (!isMainThread) await holdPorts()
 
 const ownAddresses = () => Object.values(networkInterfaces()).flatMap((all) => all ?? [])
 const host = ownAddresses().some(({ family }) => family === 'IPv6') ? '::' : '0.0.0.0'
-const holder = new Holder(new URL(import.meta.url), host)
+const count = Number(process.env[AMBASSADOR_ENV.count])
+const newHolder = (): Holder => new Holder(new URL(import.meta.url), host)
+let thread = count <= EARLY_HOLDERS_MAX ? newHolder() : null
+const holder: Pick<Holder, 'set'> = { set: (port, isHeld) => (thread ??= newHolder()).set(port, isHeld) }
 const gates = new Map<number, Gate>()
 /** by node and port */
 const containers = new Map<string, ContainerPort>()
@@ -84,7 +92,9 @@ const tunnel: Tunnel<FromAmbassador, FromBridge> = new Tunnel(await bridge(), 0,
   },
   closed: () => process.exit(0),
 })
-setInterval(() => tunnel.send({ type: 'alive' }), ALIVE_EVERY_MS)
+const everyMs = Math.min(ALIVE_EVERY_MS.max, Math.max(ALIVE_EVERY_MS.min, ALIVE_EVERY_MS.perAmbassador * count))
+tunnel.send({ type: 'alive', everyMs })
+setInterval(() => tunnel.send({ type: 'alive', everyMs }), everyMs)
 
 /** Resolves with the first connection that begins with the token. The control port closes then. */
 function bridge(): Promise<Socket> {

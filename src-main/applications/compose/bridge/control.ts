@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { Duplex } from 'node:stream'
 import { setTimeout as delay } from 'node:timers/promises'
 import type { Engine } from '../../../lab/containers/engine'
-import { ALIVE_EVERY_MS, type FromBridge, type FromAmbassador, type AmbassadorConfig } from './messages'
+import type { FromBridge, FromAmbassador, AmbassadorConfig } from './messages'
 import { type TunnelChannel, Tunnel, type TunnelListener } from './tunnel'
 
 const RETRY_AFTER_MS = 50
@@ -20,6 +20,7 @@ export class Control {
   private readonly waiting: (() => void)[] = []
   private heardMs = performance.now()
   private silenceMsMax = 0
+  private aliveEveryMs = 0
   /** the last state that the ambassador was sent, as JSON, and its confirmation */
   private sent = { state: '', done: Promise.resolve() }
 
@@ -44,6 +45,7 @@ export class Control {
       message: (message) => {
         this.noteSilence()
         this.heardMs = performance.now()
+        if (message.type === 'alive') this.aliveEveryMs = message.everyMs
         if (message.type === 'done') this.waiting.shift()!()
         if (message.type === 'looked-up') listener.lookedUp(message.resolves)
         if (message.type === 'lost-port') listener.lostPort(message.port)
@@ -72,7 +74,7 @@ export class Control {
   /** Returns the longest stall of the ambassador since the last call, including one in progress. */
   takeStallMs(): number {
     this.noteSilence()
-    const stallMs = Math.max(0, this.silenceMsMax - ALIVE_EVERY_MS)
+    const stallMs = Math.max(0, this.silenceMsMax - this.aliveEveryMs)
     this.silenceMsMax = 0
     return stallMs
   }

@@ -3,6 +3,7 @@ import type { ClosedConnections } from '@shared/run/figures/interventions'
 import type { EngineAddress } from '../../../lab/containers/address'
 import type { GateState } from '../../../tap/relay/gate'
 import type { FollowedOrder } from '../../../tap/messages'
+import type { Recognized } from '../../../tap/onlooker'
 
 export interface BridgeConfig {
   engine: EngineAddress
@@ -64,8 +65,8 @@ export interface LookUp {
 /** What the ports of an ambassador do while its service has no names, and nobody reaches it; null = it has them. */
 export type Absence = Exclude<GateState, 'open'> | null
 
-/** The connections that one service has opened to a port of another, or of its own. */
-export interface SeenLink {
+/** The connections that one service has opened to a port of another, or of its own. Only those that pass no tap are recognized. */
+export interface SeenLink extends Recognized {
   from: string
   to: string
   port: number
@@ -91,11 +92,12 @@ export type BridgeReport =
   | { type: 'lost-ambassador'; id: string }
   | { type: 'lost-port'; port: number }
 
-/** The variables of an ambassador's container. */
-export const AMBASSADOR_ENV = { token: 'FAULTLINE_TOKEN', controlPort: 'FAULTLINE_CONTROL_PORT' }
-
-/** An ambassador that sends nothing for longer has stalled. */
-export const ALIVE_EVERY_MS = 50
+/** The variables of an ambassador's container. `count` is the number of all ambassadors of the lab. */
+export const AMBASSADOR_ENV = {
+  token: 'FAULTLINE_TOKEN',
+  controlPort: 'FAULTLINE_CONTROL_PORT',
+  count: 'FAULTLINE_COUNT',
+}
 
 export interface FromBridge {
   /** The ambassador confirms each with `done`. */
@@ -115,7 +117,8 @@ export interface FromBridge {
 
 export interface FromAmbassador {
   message:
-    | { type: 'alive' }
+    /** An ambassador that then sends nothing for longer than `everyMs` has stalled. */
+    | { type: 'alive'; everyMs: number }
     | { type: 'done' }
     | { type: 'looked-up'; resolves: boolean }
     | { type: 'lost-port'; port: number }

@@ -51,8 +51,8 @@ describe('a service that the lab cannot run', () => {
 
 test('a project with too many services is refused, and those without replicas do not count', () => {
   const many = (more) =>
-    Object.fromEntries(Array.from({ length: 21 }, (_, i) => [`s${i}x`, { ...WEB, ...(i === 0 && more) }]))
-  expect(read('', many({})).problems).toEqual([[expect.stringContaining('starts 21 services'), null]])
+    Object.fromEntries(Array.from({ length: 31 }, (_, i) => [`s${i}x`, { ...WEB, ...(i === 0 && more) }]))
+  expect(read('', many({})).problems).toEqual([[expect.stringContaining('starts 31 services'), null]])
   expect(read('', many({ scale: 0 })).problems).toEqual([])
 })
 
