@@ -30,7 +30,7 @@ import type {
   System,
   SystemFactory,
 } from '../cluster/system'
-import { hide, withoutSecrets } from '../lab/processes/logs'
+import { hide, logEnd, withoutSecrets } from '../lab/processes/logs'
 import { LinkProcess } from '../cluster/peer-links/link-process'
 import { Clients } from './clients'
 import { Containers } from './compose/containers'
@@ -40,6 +40,7 @@ import { type Bypass, findBypasses, howToLink } from './links/bypasses'
 import { ConnectingSockets } from './links/connecting'
 import type { RoutedNode } from './links/router'
 import { routedAddress, wiringOf } from './links/wiring'
+import { rememberProtocols } from './loading/seen-protocols'
 import { AddressRunner } from './nodes/address-runner'
 import { answerText, askNode, askedText } from './nodes/ask'
 import { CommandRunner } from './nodes/command-runner'
@@ -48,6 +49,7 @@ import { nodeFolder } from './nodes/folders'
 import { NodeProcesses } from './nodes/node-processes'
 import { NodeSettings } from './nodes/node-settings'
 import { runCommandStep, startOrderOf } from './nodes/one-time-steps'
+import { certificateFilesOf, tlsRemedies } from './nodes/part-tls'
 import { RoleWatch, type WatchedNode } from './nodes/roles'
 import { seedFilesOf } from './nodes/seed-files'
 import { noteOf, unansweredCalls } from './third-parties/findings'
@@ -85,6 +87,8 @@ export class Described implements System<WatchedNode> {
   data: SystemData | undefined
   private opened: Clients | null = null
   private hasWarnedOfStandIns = false
+  /** by service */
+  private madeFiles = new Map<string, Record<string, string>>()
   private readonly router: LinkProcess
   private readonly roles: RoleWatch
 
@@ -111,7 +115,7 @@ export class Described implements System<WatchedNode> {
       withinMs: Math.max(...lasting.map((service) => service.description.readyWithinMs)),
       waitsFor: (node) => this.roles.unmet.get(node) ?? null,
       isServing: (node) => this.isServing(node),
-      hindrance: () => this.containers?.egress?.summary() ?? null,
+      hindrance: () => this.hindrance(),
     }
     if (description.services.length > 0) {
       const wiring = wiringOf(description, services)
@@ -162,6 +166,7 @@ export class Described implements System<WatchedNode> {
    */
   async open(signal: AbortSignal): Promise<void> {
     const { lab, mesh, settings } = this.cluster
+    this.madeFiles = await certificateFilesOf(this.configured.description)
     const layout = this.layout()
     this.contexts = contextsOf(this.configured, settings.services, layout)
     this.startOrder = startOrderOf(this.contexts, (context) =>
@@ -227,6 +232,7 @@ export class Described implements System<WatchedNode> {
     const { lab, mesh } = this.cluster
     return {
       secrets: this.secrets,
+      madeFilesOf: (service) => this.madeFiles.get(service) ?? {},
       portOf: (address) => mesh.addresses.find(({ name }) => name === address)!.port,
       placeOf: (id, group, service) => {
         const { http, extra } = mesh.nodes.find((node) => node.id === id)!
@@ -239,6 +245,12 @@ export class Described implements System<WatchedNode> {
         return { id, dir: nodeFolder(lab, group, id), ports: Object.fromEntries(ports), ...at }
       },
     }
+  }
+
+  private hindrance(): Text | null {
+    const outputOf = (node: string): string => logEnd(this.cluster.lab.logFile(node))
+    const causes = [this.containers?.egress?.summary() ?? [], tlsRemedies(this.contexts, outputOf)].flat()
+    return causes.length > 1 ? message.grammar.lines(causes) : (causes[0] ?? null)
   }
 
   private async isServing(node: NodeProcess): Promise<boolean> {
@@ -270,6 +282,7 @@ export class Described implements System<WatchedNode> {
 
   private async checkLinks(use: LinkUse): Promise<void> {
     if (this.cluster.settings.direct) return
+    rememberProtocols(this.configured, use)
     await this.checkStandIns(use)
     const bypasses = (await this.bypasses()).filter(({ isDescribed }) => isDescribed)
     const { sentences } = message.grammar

@@ -13,6 +13,7 @@ settings:
   maxConnections: 100
   fsync: true
   synchronousCommit: true         # false: a commit is acknowledged before it is written
+  tls: false                      # true: it offers TLS, with a certificate that Faultline makes for the run
 values:
   user: app
   password: faultline             # any other one works too
@@ -35,6 +36,7 @@ files:
     fi
     # A power cut can't take back a write in place. So without fsync, the log is written into holes, not over zeros.
     [ ${fsync} = true ] || set -- -c wal_init_zero=off -c wal_recycle=off
+    [ ${tls} = false ] || set -- "$@" -c ssl=on -c ssl_cert_file=../tls.crt -c ssl_key_file=../tls.key
     rm -f data/postmaster.pid     # a killed server may still be in the process table, as a zombie
     # Shared memory is a file in the data folder, so that none stays behind after a crash.
     exec postgres -D data -p ${pg.port} -c listen_addresses=127.0.0.1 -c unix_socket_directories= \
@@ -51,6 +53,7 @@ loaders:
   .dump: *load
 offers:
   url: postgresql://${user}:${password}@${address}/${database}
+  ca: ${dir}/ca.crt               # with tls: the authority of its certificate
 knownAs:                          # in the files of other tools
   names: [postgres, pg]
   images: [postgres, postgresql]

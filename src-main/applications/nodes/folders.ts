@@ -61,5 +61,5 @@ function filesOf(context: PlaceholderContext, node: string): [name: string, text
     const text = filledTextFor(by, context, node)
     return text === null ? [] : [[name, text]]
   })
-  return [...files, ...cannedFiles(context, node)]
+  return [...files, ...cannedFiles(context, node), ...Object.entries(context.madeFiles?.() ?? {})]
 }

@@ -27,6 +27,8 @@ export interface Layout {
   placeOf(node: string, group: Description, service: Service): NodeLocation
   /** Returns the port with this `addressName`. */
   portOf(address: string): number
+  /** Returns the files that the lab has made for a part. */
+  madeFilesOf?(service: string): Record<string, string>
   secrets: Secrets
 }
 
@@ -67,6 +69,7 @@ export function contextsOf(configured: Configured, shape: NodeLayout = [], layou
         ...context,
         home: part.home,
         settings: settingsOfPart(service, whole, settings).settings,
+        ...(layout?.madeFilesOf && { madeFiles: () => layout.madeFilesOf!(name) }),
         ...(layout && { callers: callers.map((id) => ({ id, linkPort: layout.portOf(addressName(id, name)) })) }),
       }
       const hasAccounts = description.values[ACCOUNTS]?.kind === 'by-node'
@@ -150,7 +153,7 @@ function offered(form: string, called: PlaceholderContext, reach: Reach): string
   const context: PlaceholderContext = {
     ...called,
     description: { ...description, values: { ...description.offers, ...description.values } },
-    places: places.map(({ id }) => unplaced(id, description)),
+    places: places.map(({ id, dir }) => ({ ...unplaced(id, description), dir })),
     given: (word, node) => {
       if (word === 'address') return addressText(main)
       const [port = '', part] = word.split('.')

@@ -37,6 +37,8 @@ export interface PlaceholderContext {
   service?: Service
   /** the nodes that call this part; absent = it has none, or nothing runs yet */
   callers?: readonly Caller[]
+  /** Returns the files that the lab has made for the folders of these nodes, such as a certificate, by their names. */
+  madeFiles?(): Record<string, string>
   /** Returns the value of a name that the description of the nodes doesn't define, such as another service. */
   given?(name: string, node: string): string | undefined
   /** the values of `${env.NAME}`; absent = these placeholders stay, so that no secret is shown */
