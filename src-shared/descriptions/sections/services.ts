@@ -145,7 +145,8 @@ function openServices(root: PlanMap, { settings }: Description, containers: read
   source.maps.set('services', { known: [...new Set([...names, ...containers])], present: names }) // for the editor
   if (names.length > SERVICES_MAX) source.error('services', say.tooMany(SERVICES_MAX))
   const maps = new Map(containers.map((name) => [name, new PlanMap(source, `services.${name}`)]))
-  for (const name of names.slice(0, SERVICES_MAX)) {
+  // Some more are read, so that their callers get no errors about unknown placeholders.
+  for (const name of names.slice(0, 2 * SERVICES_MAX)) {
     const [path, node, key] = [all!.at(name), all!.node(name), all!.keyNode(name)]
     const corrected = name.replace(/\W+/g, '_').replace(/^[^A-Za-z]+/, '')
     if (!NAME.test(name)) source.error(path, say.notName(name), NAME.test(corrected) ? corrected : null, key)

@@ -21,5 +21,5 @@ it('30 services start, and a request uses all their 45 links', { timeout: 180_00
 it('31 services are refused with the limit', async () => {
   const { code, stderr } = await tried(31)
   expect(code).not.toBe(0)
-  expect(stderr).toMatch(/error: services: .*at most 30 services/)
+  expect(stderr.match(/error: .*/g)).toEqual(['error: services: a description can have at most 30 services'])
 })
