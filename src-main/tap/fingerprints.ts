@@ -104,7 +104,7 @@ function bodyFields(head: HttpHead, body: string): Field[] {
   if (json !== null) return jsonLeaves(json)
   if (/x-www-form-urlencoded/i.test(type)) return namedFields('body', new URLSearchParams(body))
   const boundary = /^multipart\/form-data.*boundary="?([^";]+)/i.exec(type)?.[1]
-  if (boundary === undefined) return body === '' ? [] : [['body', body]]
+  if (boundary === undefined) return [['body', body]]
   const parts = body.split(`--${boundary}`).slice(1, -1)
   return namedFields(
     'body',
