@@ -107,8 +107,8 @@ export class CallWatch {
   }
 
   /** Ends all faults or some, and resets the connections that they have left silent. `read` goes on working. */
-  disarm(ids?: string[]): Promise<void> {
-    return this.relay.tellAll({ type: 'disarm', ...(ids && { ids }) })
+  disarm(ids?: string[], isAfterCrash = false): Promise<void> {
+    return this.relay.tellAll({ type: 'disarm', ...(ids && { ids }), ...(isAfterCrash && { isAfterCrash }) })
   }
 
   /** Stops following the calls. */

@@ -92,8 +92,8 @@ export type TapOrder =
   | { type: 'hook'; proxy: string; id: string; hook: HookSetting | null }
   /** begins faults on the calls of whole links, whose hits are reported at once */
   | { type: 'arm'; hooks: ArmedHook[] }
-  /** ends the armed faults, or those with these `ids`, and resets the connections that they have silenced */
-  | { type: 'disarm'; ids?: string[] }
+  /** ends the armed faults, or those with these `ids`, and resets the connections that they have silenced. After a crash of the service, a real network does that too */
+  | { type: 'disarm'; ids?: string[]; isAfterCrash?: boolean }
   /**
    * Begins to report idle connections, and the exchanges on those that the tap can't read. With `hidesGiveUps`, no
    * service learns that a waiting caller has left, so none cancels its own calls.

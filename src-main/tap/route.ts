@@ -116,12 +116,12 @@ export class Route implements RouteState {
   }
 
   /** Resets the connections or streams that a fault on a call has left silent. @param ids only those on which these faults hold a call */
-  endSilences(ids?: readonly string[]): void {
+  endSilences(ids?: readonly string[], isAfterCrash = false): void {
     for (const connection of this.connections) {
       const { filter } = connection
       if (!filter.hasSilence || filter.resetSilentStreams?.(ids)) continue
       const faults = [filter.silencedBy, ...filter.waiting().map(({ fault }) => fault)]
-      if (!ids || ids.some((id) => faults.includes(id))) connection.cut('silence', 'reset')
+      if (!ids || ids.some((id) => faults.includes(id))) connection.cut(isAfterCrash ? undefined : 'silence', 'reset')
     }
   }
 

@@ -151,7 +151,7 @@ export class Tap {
       case 'arm':
         return order.hooks.forEach((hook) => this.arm(hook))
       case 'disarm':
-        return this.disarm(order.ids)
+        return this.disarm(order.ids, order.isAfterCrash)
       case 'time':
         this.idle ??= []
         return this.routes.forEach((route) => route.hideGiveUps(order.hidesGiveUps))
@@ -192,11 +192,11 @@ export class Tap {
     }
   }
 
-  private disarm(chosen?: readonly string[]): void {
+  private disarm(chosen?: readonly string[], isAfterCrash = false): void {
     const ids = chosen ?? this.armed
     this.armed = this.armed.filter((id) => !ids.includes(id))
     for (const route of this.routes.values()) for (const id of ids) route.removeHook(id)
-    for (const route of this.routes.values()) route.endSilences(chosen)
+    for (const route of this.routes.values()) route.endSilences(chosen, isAfterCrash)
     if (!chosen) for (const route of this.routes.values()) route.resetDead()
   }
 

@@ -109,8 +109,7 @@ export class Explorer {
 
   private async make(order: RequestOrder): Promise<Unnumbered<RequestAttempt>> {
     const { nodes, workedAt } = this
-    // A restart during another request may have ended the session of this one.
-    if ((workedAt.get(order.request) ?? Infinity) < nodes.startCount) await this.probe(order.request, [], BY_ITSELF_MS)
+    if ((workedAt.get(order.request) ?? Infinity) < nodes.startCount) await this.catchUp(order.request)
     workedAt.set(order.request, nodes.startCount)
     const tries = await this.send(order)
     const crashed = nodes.takeCrashed()
@@ -124,6 +123,17 @@ export class Explorer {
     const checked = !isHealthy && { recovery: await this.recover(order.request, broken) }
     workedAt.set(order.request, nodes.startCount)
     return { ...order, ...tries, ...checked, crashed: [...new Set([...crashed, ...nodes.takeCrashed()])] }
+  }
+
+  /** A restart during another request may have ended the session of this one, or the connection of its consumer. */
+  private async catchUp(request: string): Promise<void> {
+    const faults = this.attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.faults : []))
+    const cut = new Set(
+      faults.flatMap((fault) => (fault.killed && restartedBy(fault) ? this.linksBrokenBy(fault) : [])),
+    )
+    const own = [...usualLinks(this.observer.paceOf(request))].filter((link) => cut.has(link))
+    if (own.length > 0) await this.recover(request, own)
+    else await this.probe(request, [], BY_ITSELF_MS)
   }
 
   /** A restart ends the connections of all callers. */
@@ -207,7 +217,7 @@ export class Explorer {
     const beganMs = performance.now()
     let isHealthy = await this.probe(request, broken, BY_ITSELF_MS)
     const restarted = isHealthy || this.halt.reason ? [] : this.nodes.callersOf(broken)
-    for (const node of restarted) this.nodes.kill(node)
+    for (const node of restarted) await this.nodes.kill(node)
     if (restarted.length > 0) this.listener.note(say.restarting(restarted, request))
     // A process that has just started has no open breaker, so then a good answer is enough.
     isHealthy ||= await this.probe(request, restarted.length > 0 ? [] : broken, AFTER_RESTART_MS)

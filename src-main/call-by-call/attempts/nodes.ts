@@ -53,16 +53,15 @@ export class Nodes {
     return this.own.flatMap(({ id }) => (names.includes(serviceOf(this.cluster.settings, id)!.name) ? id : []))
   }
 
-  /** Sends SIGKILL. `bringBack` has to follow. */
-  kill(id: string): void {
-    const { cluster } = this
-    if (this.killed.has(id)) return
-    const killing = cluster
-      .runnerOf(id)
-      .beforeCrash()
-      .then(() => cluster.signal(id, 'SIGKILL'))
-    killing.catch(() => undefined) // `bringBack` gets the error
-    this.killed.set(id, killing)
+  /** Resolves when it has sent SIGKILL. `bringBack` has to follow, and gets any error. */
+  async kill(id: string): Promise<void> {
+    const { cluster, killed } = this
+    const signal = async (): Promise<void> => {
+      await cluster.runnerOf(id).beforeCrash()
+      await cluster.signal(id, 'SIGKILL')
+    }
+    if (!killed.has(id)) killed.set(id, signal())
+    await killed.get(id)!.catch(() => undefined)
   }
 
   /**

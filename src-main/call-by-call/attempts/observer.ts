@@ -190,7 +190,7 @@ export class Observer {
     // A message that waits for its consumer is not lost, and must not arrive during a later attempt.
     const awaiting = linksAwaitingMessages(moment, usual)
     const notReconnected = awaiting.filter((link) => hasStayedAway(link, moment.calls)).map(callerOf)
-    for (const node of nodes.callersOf(awaiting)) nodes.kill(node)
+    for (const node of nodes.callersOf(awaiting)) await nodes.kill(node)
     if (awaiting.length > 0) after = await watchFrom(window.nowMs())
     const sent = {
       ...sentWith(after ?? (await read()), after !== null),
@@ -203,7 +203,7 @@ export class Observer {
 
   /** Restarts what the faults name, brings back the nodes that are down, and asks the taps. */
   private async look(window: TimeWindow, last: Moment): Promise<Moment> {
-    if (last.isOk) window.restartCallees()
+    if (last.isOk) await window.restartCallees()
     const restartedMs = (await this.nodes.bringBack()) ? window.nowMs() : last.restartedMs
     const nowMs = window.nowMs()
     const calls = await window.look()

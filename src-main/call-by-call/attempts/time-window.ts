@@ -51,7 +51,7 @@ export class TimeWindow implements Disposable {
       fault.isHit = true
       if (callFault(fault.fault).kills !== 'caller') return
       fault.killed = [caller]
-      nodes.kill(caller)
+      void nodes.kill(caller)
     }
     const watch = await CallWatch.begin(cluster.relay, armed, onHit, cluster.relay.salt)
     return new TimeWindow(setting, tried, watch, cluster.clock.nowNs())
@@ -62,14 +62,16 @@ export class TimeWindow implements Disposable {
   }
 
   /** Kills the services that are to be restarted, unless their faults still wait for a call. The user has a good answer. */
-  restartCallees(): void {
+  async restartCallees(): Promise<void> {
     const { nodes } = this.setting
-    for (const fault of this.faults) {
-      const service = restartedBy(fault)
-      if (service === null || fault.killed || (callFault(fault.fault).takes !== null && !fault.isHit)) continue
+    for (const [index, fault] of this.faults.entries()) {
+      const [service, holdsCall] = [restartedBy(fault), callFault(fault.fault).takes !== null]
+      if (service === null || fault.killed || (holdsCall && !fault.isHit)) continue
       fault.killed = nodes.ofServices([service])
       fault.isHit = fault.killed.length > 0
-      for (const node of fault.killed) nodes.kill(node)
+      await Promise.all(fault.killed.map((node) => nodes.kill(node)))
+      // Behind the silence, the caller would not notice the crash.
+      if (holdsCall) await this.watch.disarm([String(index)], true)
     }
   }
 

@@ -2,7 +2,7 @@
 import { calleeOf, callerOf, type CallName } from '@shared/call-by-call/settings'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
-import { traitsOf } from '@shared/protocols/protocols'
+import { type ProtocolTraits, traitsOf } from '@shared/protocols/protocols'
 
 const START_OF_WRITE = /^(?:UPDATE(?: ONLY)?|(?:INSERT|REPLACE)(?: IGNORE)? INTO|DELETE FROM) [^\s(]+/i
 const BRIEF_MAX = 60
@@ -28,9 +28,9 @@ export const wayOf = (call: SeenCall): string =>
 export const handsWorkOn = (call: SeenCall): boolean =>
   call.message !== undefined || (callsApplication(call) && (call.isChanging === true || call.kind === 'opaque'))
 
-/** Whether the calls to a store show that it has keys, and no tables. */
-export const hasKeys = (store: string, calls: readonly SeenCall[]): boolean =>
-  calls.some(({ link, protocol }) => traitsOf(protocol).dataIn === 'keys' && calleeOf(link) === store)
+/** Returns what a store keeps its data in, as the calls to it show. */
+export const dataInOf = (store: string, calls: readonly SeenCall[]): ProtocolTraits['dataIn'] =>
+  traitsOf(calls.find(({ link }) => calleeOf(link) === store)?.protocol).dataIn
 
 /** Whether the called service got it, and was not seen to refuse it. Its own answer counts, also if that was lost. */
 export function wasAccepted(call: SeenCall): boolean {

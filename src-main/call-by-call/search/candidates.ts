@@ -121,7 +121,10 @@ function pairsOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] 
     const isMore = later.some((call) => isRetry(call) && !usual.has(callKey(call)))
     const retry = isMore ? later.find(isRetry) : undefined
     const unusual = later.filter((call) => !isRetry(call) && !usual.has(callKey(call)))
-    const chosen = new Set([retry, ...oneForEachTransaction(unusual, calls)])
+    // A new connection is set up as a whole too.
+    const setUp = unusual.filter(({ kind }) => kind === 'housekeeping')
+    const work = unusual.filter((call) => !setUp.includes(call))
+    const chosen = new Set([retry, setUp[0], ...oneForEachTransaction(work, calls)])
     const added = later.filter((call) => chosen.has(call))
     for (const second of faultsOn(added, calls, choosing)) {
       const isChanging = added.some((call) => callKey(call) === callKey(second) && mayChange(call))

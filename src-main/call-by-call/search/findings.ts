@@ -1,6 +1,7 @@
 /** Makes the findings of a run from its confirmed trials: one for each bug. */
 import type { FaultOnCall } from '@shared/call-by-call/settings'
 import type { Effect, EffectFinding, EffectQuestion, ShownSending } from '@shared/call-by-call/effects'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Try } from '@shared/run/records/attempt'
 import { slugOf } from '@shared/descriptions/texts/words'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
@@ -109,7 +110,7 @@ export function shownSending(sent: Try, faults: readonly FaultOnCall[], footprin
         ...(facts.isPushed && { pushed: true }),
         ...(ending === 'sent' && { one_way: true }),
         ...(facts.message?.isRedelivered && { redelivered: true }),
-        ...(error !== undefined && { status: error }),
+        ...(error !== undefined && (error !== status || !traitsOf(facts.protocol).namesStatuses) && { status: error }),
         ...(hitBy !== undefined && faults[hitBy] && { fault: faults[hitBy].fault }),
       })),
     outcome: sent.answer.outcome,

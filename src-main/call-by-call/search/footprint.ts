@@ -122,9 +122,15 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
   const steady = judged.filter(({ why }) => why === null).map(({ effect }) => effect)
   const ofReads = judged.flatMap(({ effect, why }) => (why === 'read' && callCountedBy(effect, calls)) || [])
   const writes = writingCalls(calls, tries, new Set(ofReads.map(nameKey)))
-  const isStandIn = (effect: Effect): boolean => isEvidence(effect, steady, { calls, writes, example })
   const shown = steady.filter((effect) => effect.kind === 'shown' && isTelling(effect, sample))
   const views = [...new Set(shown.map(({ at }) => at))].slice(0, VIEWS_MAX)
+  const isOpaque = (effect: Effect): boolean => callCountedBy(effect, calls)?.kind === 'opaque'
+  // If there is only one call that can have caused what the reading requests show, they say more than the call.
+  const isExplained = shown.length > 0 && steady.filter(({ kind }) => kind !== 'shown').length === 1
+  const isStandIn = (effect: Effect): boolean =>
+    isEvidence(effect, steady, { calls, writes, example }) && !(isExplained && isOpaque(effect))
+  const isWorthNaming = (effect: Effect, why: Incidental): boolean =>
+    effect.kind !== 'shown' && (!isOpaque(effect) || (why !== 'read' && isStandIn(effect)))
   const effects = [
     ...steady.filter((effect) => effect.kind !== 'shown' && isStandIn(effect)),
     ...shown.filter(({ at }) => views.includes(at)),
@@ -140,9 +146,7 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
       }),
     ),
     ignored: [
-      ...judged.flatMap(({ effect, why }) =>
-        why === null || effect.kind === 'shown' || (why === 'opaque' && !isStandIn(effect)) ? [] : { effect, why },
-      ),
+      ...judged.flatMap(({ effect, why }) => (why !== null && isWorthNaming(effect, why) ? { effect, why } : [])),
       ...[...Map.groupBy(shown, ({ at }) => at).keys()]
         .slice(VIEWS_MAX)
         .map((at) => ({ effect: { kind: 'shown' as const, at, name: '', count: 1 }, why: 'unasked' as const })),

@@ -54,7 +54,9 @@ export function listGaps(
   const counted = footprints.flatMap(({ effects }) =>
     effects.flatMap(({ kind, at }) => (kind === 'calls' ? calleeOf(at) : [])),
   )
-  const unseen = footprints.flatMap(({ example }) => example.unseen)
+  // A broker's messages are followed on its links.
+  const brokers = footprints.flatMap(({ calls }) => calls.flatMap((call) => (call.message ? calleeOf(call.link) : [])))
+  const unseen = footprints.flatMap(({ example }) => example.unseen).filter(({ store }) => !brokers.includes(store))
   const isCounted = ({ store }: Unseen): boolean => counted.includes(store)
   const spot = (kind: BlindSpotKind, names: readonly string[], sentenceOf: (all: string[]) => Text): BlindSpot[] =>
     named(names, sentenceOf).map((sentence) => ({ kind, names: [...new Set(names)], sentence }))

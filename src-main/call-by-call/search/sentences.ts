@@ -5,7 +5,7 @@ import { calleeOf, callerOf, type FaultOnCall } from '@shared/call-by-call/setti
 import type { Effect, EffectDifference, EffectFinding } from '@shared/call-by-call/effects'
 import type { RequestAttempt, SeenAnswer, Try } from '@shared/run/records/attempt'
 import { hasFoundWork } from './background'
-import { briefName, callsApplication, hasKeys, isDelivery, nameKey } from './calls'
+import { briefName, callsApplication, dataInOf, isDelivery, nameKey } from './calls'
 import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
 import { FOUND, mentionedField, REFUSED } from './columns'
@@ -113,7 +113,9 @@ function retryIn(sent: Try, footprint: Footprint): Message[] {
   return [
     field === undefined
       ? say.evidence.sentAgain(...what, key)
-      : say.evidence.sentAgainWith(...what, field, key === 'same'),
+      : field === 'body'
+        ? say.evidence.sentAgainWhole(...what, key === 'same')
+        : say.evidence.sentAgainWith(...what, field, key === 'same'),
     ...(answers === 'unknown' || !isOnlyEvidence
       ? []
       : [say.evidence.answered(calleeOf(call.link), answers === 'same')]),
@@ -189,14 +191,11 @@ function effectClauses(effects: readonly EffectDifference[], example: Try, befor
     if (kind === 'increments' || column !== undefined)
       return say.effects.column(nameOf(effect), count, expected, values)
     const previous = effects[index - 1] ?? (before.length > NAMED_MAX ? undefined : before.at(-1))
-    return say.effects.data(
-      kind,
-      previous?.at === at && previous.column === undefined ? null : at,
-      name,
-      count,
-      expected,
-      hasKeys(at, example.calls),
-    )
+    const store = previous?.at === at && previous.column === undefined ? null : at
+    const dataIn = dataInOf(at, example.calls)
+    return dataIn === 'documents'
+      ? say.effects.documents(kind, store, name, count, expected)
+      : say.effects.data(kind, store, name, count, expected, dataIn === 'keys')
   })
   return effects.length > NAMED_MAX ? [...clauses, say.effects.more(effects.length - NAMED_MAX)] : clauses
 }

@@ -198,7 +198,7 @@ export class Bench implements RoundContext {
     if (this.halt.reason) return
     const nodes = this.nodes.callersOf(targets.flatMap((target) => [target, ...target.outer].map(({ link }) => link)))
     if (nodes.length > 0 && isRemedy) this.listener.step(say.restarting(nodes))
-    for (const node of nodes) this.nodes.kill(node)
+    for (const node of nodes) void this.nodes.kill(node)
     await this.nodes.bringBack()
   }
 

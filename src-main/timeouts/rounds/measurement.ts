@@ -309,7 +309,7 @@ export class Measurement {
       return settings.length > 0 ? [{ ...this.pending(one, 'proof'), question, patienceMs }] : []
     })
     try {
-      for (const node of giveValues(bench.cluster, trials)) bench.nodes.kill(node)
+      for (const node of giveValues(bench.cluster, trials)) void bench.nodes.kill(node)
       await bench.recover(matched.map(({ target }) => target))
       await this.asking.askAll(inSafeOrder(questions))
     } catch (error) {

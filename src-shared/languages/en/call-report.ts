@@ -52,7 +52,7 @@ export const callReport = {
     neverArrives: 'never arrives',
     answerLost: 'the answer is lost',
     killed: (service: string) => `${service} is killed before it gets the answer`,
-    killedBefore: (service: string) => `${service} is killed before it sends this`,
+    killedBefore: (service: string) => `is never sent: ${service} is killed`,
     killedBeforeAck: (service: string) => `${service} is killed before it acknowledges the message`,
     refused: 'is refused',
     heldBack: 'is held back',

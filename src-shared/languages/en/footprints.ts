@@ -31,6 +31,24 @@ function changed(place: string, count: number, expected: number, values: Values)
   return often ? `${went} and has changed${often}` : went
 }
 
+export type RowChange = 'added' | 'removed' | 'updated'
+
+function rowsChanged(
+  kind: RowChange,
+  store: string | null,
+  table: string,
+  count: number,
+  expected: number,
+  [one, many]: [string, string],
+): string {
+  const adjective = { added: 'new', removed: 'deleted', updated: 'updated' }[kind]
+  const has = store === null ? '' : `${store} has `
+  if (count === 0 && kind === 'removed') return `${has}the ${one} in ${table} that should be gone`
+  if (count === 0) return `${has}no ${adjective} ${one} in ${table}`
+  const rows = plural(count, `${adjective} ${one}`, `${adjective} ${many}`)
+  return `${has}${rows} in ${table}${count === expected ? '' : ` instead of ${expected}`}`
+}
+
 /** @param happens such as "goes up" */
 function matters(effect: string, fate: Fate, request: string, happens: string): string {
   const what = {
@@ -79,22 +97,10 @@ export const footprints = {
     unknown: 'no answer',
   },
   effects: {
-    data: (
-      kind: 'added' | 'removed' | 'updated',
-      store: string | null,
-      table: string,
-      count: number,
-      expected: number,
-      isRedis: boolean,
-    ) => {
-      const adjective = { added: 'new', removed: 'deleted', updated: 'updated' }[kind]
-      const [one, many] = isRedis ? ['entry', 'entries'] : ['row', 'rows']
-      const has = store === null ? '' : `${store} has `
-      if (count === 0 && kind === 'removed') return `${has}the ${one} in ${table} that should be gone`
-      if (count === 0) return `${has}no ${adjective} ${one} in ${table}`
-      const rows = plural(count, `${adjective} ${one}`, `${adjective} ${many}`)
-      return `${has}${rows} in ${table}${count === expected ? '' : ` instead of ${expected}`}`
-    },
+    data: (kind: RowChange, store: string | null, table: string, count: number, expected: number, isRedis: boolean) =>
+      rowsChanged(kind, store, table, count, expected, isRedis ? ['entry', 'entries'] : ['row', 'rows']),
+    documents: (kind: RowChange, store: string | null, collection: string, count: number, expected: number) =>
+      rowsChanged(kind, store, collection, count, expected, ['document', 'documents']),
     calls: (callee: string, call: string, count: number, expected: number) =>
       count === 0
         ? `${callee} has accepted no ${call}`
@@ -116,6 +122,8 @@ export const footprints = {
       `${caller} sent ${call} again after ${duration(afterMs)}${key === null ? '' : KEYS[key]}.`,
     sentAgainWith: (caller: string, call: string, afterMs: number, field: string, isSame: boolean) =>
       `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'another'} value in its field “${field}”.`,
+    sentAgainWhole: (caller: string, call: string, afterMs: number, isSame: boolean) =>
+      `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'other'} content.`,
     deliveredAgain: (broker: string, consumer: string, afterMs: number) =>
       `${broker} delivered the message to ${consumer} again after ${duration(afterMs)}.`,
     answered: (callee: string, isSame: boolean) =>
@@ -305,7 +313,7 @@ export const footprints = {
         `Not judged, because it differs between requests without a fault: ${listed(names)}.`,
     },
     notReconnected: (consumers: readonly string[]) =>
-      `${listed(consumers)} had not connected to the broker again when the time to settle was over. Faultline restarted it, to tell a waiting message from a lost one.`,
+      `${listed(consumers)} had not connected to the broker again when the time to settle was over. Faultline restarted ${consumers.length > 1 ? 'them' : 'it'}, to tell a waiting message from a lost one.`,
     crashed: (nodes: readonly string[]) =>
       `${listed(nodes)} exited during an attempt, although no fault had killed it, and was started again.`,
   },

@@ -21,6 +21,20 @@ function changed(place: string, count: number, expected: number, values: en.Valu
   return often ? `${went}，${often}` : went
 }
 
+function rowsChanged(
+  kind: en.RowChange,
+  store: string | null,
+  table: string,
+  count: number,
+  expected: number,
+  unit: string,
+): string {
+  const verb = { added: '新增', removed: '删除', updated: '更新' }[kind]
+  const place = store === null ? table : `${store} 的 ${table}`
+  if (count === 0) return `${place} 没有${verb}任何${unit.replace('个', '')}`
+  return `${place} ${verb}了 ${count} ${unit}${count === expected ? '' : `（应为 ${expected} ${unit}）`}`
+}
+
 function matters(effect: string, fate: Fate, request: string, happens: string): string {
   const what = {
     twice: `一次 ${request} 使 ${effect} ${happens}两次`,
@@ -57,13 +71,10 @@ export const footprints: typeof en.footprints = {
   },
   answers: { status: (status) => `状态码 ${status}`, ok: '正常响应', fail: '错误', unknown: '无响应' },
   effects: {
-    data: (kind, store, table, count, expected, isRedis) => {
-      const verb = { added: '新增', removed: '删除', updated: '更新' }[kind]
-      const unit = isRedis ? '项' : '行'
-      const place = store === null ? table : `${store} 的 ${table}`
-      if (count === 0) return `${place} 没有${verb}任何${unit}`
-      return `${place} ${verb}了 ${count} ${unit}${count === expected ? '' : `（应为 ${expected} ${unit}）`}`
-    },
+    data: (kind, store, table, count, expected, isRedis) =>
+      rowsChanged(kind, store, table, count, expected, isRedis ? '项' : '行'),
+    documents: (kind, store, collection, count, expected) =>
+      rowsChanged(kind, store, collection, count, expected, '个文档'),
     calls: (callee, call, count, expected) =>
       count === 0
         ? `${callee} 没有接受过 ${call}`
@@ -85,6 +96,8 @@ export const footprints: typeof en.footprints = {
       `${caller} 在 ${duration(afterMs)} 后重发了 ${call}${key === null ? '' : KEYS[key]}。`,
     sentAgainWith: (caller, call, afterMs, field, isSame) =>
       `${caller} 在 ${duration(afterMs)} 后重发了 ${call}，其中字段“${field}”的值${isSame ? '相同' : '不同'}。`,
+    sentAgainWhole: (caller, call, afterMs, isSame) =>
+      `${caller} 在 ${duration(afterMs)} 后重发了 ${call}，内容${isSame ? '相同' : '不同'}。`,
     deliveredAgain: (broker, consumer, afterMs) =>
       `${broker} 在 ${duration(afterMs)} 后把这条消息再次投递给了 ${consumer}。`,
     answered: (callee, isSame) => `${callee} 两次的响应${isSame ? '相同' : '不同'}。`,
