@@ -1,5 +1,4 @@
 /** What call by call can find. */
-import type { MessageRisk } from '../run/records/calls'
 
 export const FINDING_KINDS = ['done-twice', 'lost', 'half-done', 'wrong-answer'] as const
 export type FindingKind = (typeof FINDING_KINDS)[number]
@@ -29,6 +28,14 @@ export type Doubt =
 
 /** An effect has happened `twice`, is left `alone` after an error, or is `missing`. What should be removed is `kept`. */
 export type Fate = 'twice' | 'alone' | 'missing' | 'kept'
+
+/**
+ * Why a message can be lost, as the wire shows without any fault.
+ * - `no-confirms`: its publisher doesn't ask the broker to confirm it.
+ * - `auto-ack`: the broker forgets it as soon as it has sent it to the consumer.
+ * - `transient-message`, `transient-queue`: it doesn't outlast a restart of the broker, or its queue doesn't.
+ */
+export type MessageRisk = 'no-confirms' | 'auto-ack' | 'transient-message' | 'transient-queue'
 
 /**
  * Why a message was lost. The other reasons show only under a fault.

@@ -1,8 +1,7 @@
 /** Follows the messages of a request through their broker: which are still due, and why one was lost. */
 import { calleeOf, callerOf, type FaultOnCall, restartedBy } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
-import type { MessageRisk } from '@shared/run/records/calls'
-import type { MessageLoss } from '@shared/vocabulary/call-by-call'
+import type { MessageLoss, MessageRisk } from '@shared/vocabulary/call-by-call'
 import { isDelivery, isPublish, wasAccepted } from './calls'
 
 export interface LostMessage {

@@ -5,6 +5,7 @@
 
 import type { ProtocolName } from '../../protocols/protocols'
 import type { UnreadName, UnreadReason } from '../../protocols/unread'
+import type { MessageRisk } from '../../vocabulary/call-by-call'
 import type { TransactionStep } from './transactions'
 
 /**
@@ -59,14 +60,6 @@ export interface MessageFacts {
   /** absent = none was seen */
   risks?: MessageRisk[]
 }
-
-/**
- * Why a message can be lost, as the wire shows without any fault.
- * - `no-confirms`: its publisher doesn't ask the broker to confirm it.
- * - `auto-ack`: the broker forgets it as soon as it has sent it to the consumer.
- * - `transient-message`, `transient-queue`: it doesn't outlast a restart of the broker, or its queue doesn't.
- */
-export type MessageRisk = 'no-confirms' | 'auto-ack' | 'transient-message' | 'transient-queue'
 
 /**
  * A call of one service to another, in any protocol. Where the tap can't tell where a request ends, it records only the

@@ -1,5 +1,6 @@
 /** What the readers of both directions share about one connection. */
-import type { MessageFacts, MessageRisk } from '@shared/run/records/calls'
+import type { MessageFacts } from '@shared/run/records/calls'
+import type { MessageRisk } from '@shared/vocabulary/call-by-call'
 import type { TwoWayListener } from '../two-way'
 import { type AmqpRequest, Channel, takeSettled } from './channel'
 import { type Content, ContentReader } from './content'

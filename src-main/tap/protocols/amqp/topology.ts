@@ -2,7 +2,7 @@
  * What the tap has seen of a virtual host's queues, exchanges and bindings, on all connections to its broker. It tells
  * whether a message would outlast a restart. What was not seen is no risk.
  */
-import type { MessageRisk } from '@shared/run/records/calls'
+import type { MessageRisk } from '@shared/vocabulary/call-by-call'
 
 export interface Queue {
   isDurable: boolean
