@@ -167,7 +167,7 @@ export class RecognizingFilter implements Filter {
     const { protocols, multiplexed } = this.expected
     const { start } = this
     this.start = null
-    if (start === null && sender === 'caller' && chunk[0] === TLS_HANDSHAKE) return void (this.unreadAs = 'tls')
+    if (start === null && sender === 'caller' && this.beginsTls(chunk)) return void (this.unreadAs = 'tls')
     const granted = protocols.length === 1 ? protocols[0] : undefined
     const isContinued = start === null || start.opener === sender
     const bytes = start === null ? chunk : Buffer.concat([start.bytes, chunk])
@@ -183,6 +183,13 @@ export class RecognizingFilter implements Filter {
       this.isCatchingUp = false
     } else if (mayTellLater) this.start = { opener: sender, bytes }
     else this.unreadAs = 'other'
+  }
+
+  /** A protocol may begin with a length whose lowest byte is that of TLS. */
+  private beginsTls(chunk: Buffer): boolean {
+    const isOwn = (protocol: AnyProtocol): boolean =>
+      protocol.opener === 'caller' && protocol.recognizes(chunk) === true
+    return chunk[0] === TLS_HANDSHAKE && !this.expected.protocols.some(isOwn)
   }
 
   private read(protocol: AnyProtocol | MultiplexedProtocol): Filter {

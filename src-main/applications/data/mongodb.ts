@@ -60,8 +60,10 @@ async function logIn(port: number, { user, password, database }: StoreLogin, sig
     })
     const close = (): void => void client.close().catch(() => undefined)
     signal.addEventListener('abort', close)
+    // The driver would try on until its time is up, and so delay each reading of a server that is too old or demands TLS.
+    const refused = new Promise((_, reject) => client.once('serverHeartbeatFailed', ({ failure }) => reject(failure)))
     try {
-      await client.db().admin().listDatabases({ nameOnly: true })
+      await Promise.race([client.db().admin().listDatabases({ nameOnly: true }), refused])
       signal.throwIfAborted()
       return client
     } catch (error) {

@@ -7,6 +7,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { mongodbLogins } from '../../../src-main/applications/data/logins'
 import { MongodbReader } from '../../../src-main/applications/data/mongodb'
+import { expectedOf } from '../../../src-main/tap/protocols'
 import { unpack } from '../../../src-main/tap/protocols/mongodb/compression'
 import { Fields } from '../../../src-main/tap/protocols/mongodb/fields'
 import { frame, OP } from '../../../src-main/tap/protocols/mongodb/messages'
@@ -190,6 +191,15 @@ it('records no handshake that is given up, since it may be a monitor’s', () =>
   expect([calls, waits]).toEqual([[], []])
 })
 
+it.each(['mongodb', 'tcp'] as const)('reads a handshake of any length with speaks: %s', (speaks) => {
+  const { turns } = command(null, { find: 'orders' })
+  for (let length = 0; length < 1_024; length++) {
+    const handshake = exchange(null, query('$cmd', { isMaster: 1, client: 'x'.repeat(length) }), reply([{ ok: 1 }]))
+    const { calls, unread } = play(expectedOf(speaks), [...handshake.turns, ...turns])
+    expect([calls, unread], `${handshake.turns[0]![1].length} bytes`).toEqual([['find orders'], []])
+  }
+})
+
 it('fails a legacy query in the legacy form', () => {
   const fail = (request: Buffer) => {
     let answer: Buffer | undefined
@@ -216,6 +226,14 @@ describe('the reader of data', () => {
     const { port } = await served(old)
     const connecting = new MongodbReader().connect(port, { user: '', password: '', database: '' }, AbortSignal.any([]))
     await expect(connecting).rejects.toThrow('MongoDB 4.4 and later, and this server is older')
+  })
+
+  it('doesn’t try again and again if the server closes the connection, as one that demands TLS does', async () => {
+    let connections = 0
+    const { port } = await served(createServer((socket) => socket.once('data', () => (connections++, socket.end()))))
+    const connecting = new MongodbReader().connect(port, { user: '', password: '', database: '' }, AbortSignal.any([]))
+    await expect(connecting).rejects.toThrow('closed')
+    expect(connections).toBe(1)
   })
 
   it('tries the accounts in the variables of a container, and then none', async () => {
