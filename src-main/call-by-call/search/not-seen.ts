@@ -7,6 +7,7 @@ import type { Plan } from '@shared/plan/plan'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'
+import { traitsOf } from '@shared/protocols/protocols'
 import { type UnreadLink, unreadSentences } from '@shared/protocols/unread'
 import { briefName, handsWorkOn } from './calls'
 import { effectKey } from './columns'
@@ -73,6 +74,7 @@ export function listGaps(
       failedViews(one).flatMap((sentence) => spot('unseen-effects', [one.name], () => sentence)),
     ),
     ...spot('unseen-effects', uncounted.map(placeName), say.uncounted),
+    ...spot('unseen-effects', footprints.flatMap(addedInSteps).map(placeName), say.addedInSteps),
   ]
   const reasons = new Set(footprints.flatMap(({ ignored }) => ignored.map(({ why }) => why)))
   const crashed = attempts.flatMap((attempt) => (attempt.kind === 'request' ? attempt.crashed : []))
@@ -96,6 +98,17 @@ const named = (names: readonly string[], sentence: (all: string[]) => Text): Tex
   names.length > 0 ? [sentence([...new Set(names)])] : []
 
 const unseenSentence = ({ store, table, why }: Unseen): Text => message.systems.sentence(say.unseen(store, table, why))
+
+/** A new document is seen only as it is in the end, and so a further write to it has no effect that could be missed. */
+function addedInSteps({ effects, writes }: Footprint): Effect[] {
+  const ofDocuments = writes.filter(({ protocol }) => traitsOf(protocol).dataIn === 'documents')
+  return effects.filter(({ kind, at, name, count }) => {
+    const own = ofDocuments.filter(
+      ({ link, call }) => calleeOf(link) === at && `.${name}`.endsWith(`.${call.slice(call.indexOf(' ') + 1)}`),
+    )
+    return kind === 'added' && (own.length > count || new Set(own.map(({ call }) => call)).size > 1)
+  })
+}
 
 const ignoredAs = (reason: Incidental, footprints: readonly Footprint[]): string[] =>
   footprints

@@ -280,6 +280,8 @@ export const footprints = {
       `${request} writes, but no value changes each time, so only its answers were judged. Let it send new values, such as \${counter}.`,
     uncounted: (names: readonly string[]) =>
       `An update that is made twice would not show in ${listed(names)}, because the store doesn’t report each write there.`,
+    addedInSteps: (names: readonly string[]) =>
+      `If a request updates a document that it has just added to ${listed(names)}, the loss of that update may not show, because the store doesn’t report each write.`,
     gone: (call: string, caller: string, others: number) =>
       `${caller} did not make the call ${call}, so the same fault was tried on ${plural(others, 'other call')} of ${caller}.`,
     unconfirmed: (request: string, kind: FindingKind, faults: readonly string[]) =>

@@ -225,6 +225,8 @@ export const footprints: typeof en.footprints = {
     sameValues: (request) =>
       `${request} 有写入，但没有哪个值每次都变化，因此只评判了它的响应。请让它发送新的值，例如 \${counter}。`,
     uncounted: (names) => `${listed(names)} 中重复执行的更新看不出来，因为存储不报告那里的每一次写入。`,
+    addedInSteps: (names) =>
+      `如果请求更新它刚添加到 ${listed(names)} 的文档，这次更新丢失时可能看不出来，因为存储不报告每一次写入。`,
     gone: (call, caller, others) => `${caller} 没有发出 ${call}，因此改为对它的另外 ${others} 个调用注入同样的故障。`,
     unconfirmed: (request, kind, faults) =>
       `未确认：${request} 似乎${SEEMED[kind]}（触发条件：${faults.join('，')}）。这一现象没有重现，或者没有故障的请求也出现了偏差。`,

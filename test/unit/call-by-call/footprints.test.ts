@@ -32,6 +32,17 @@ it.each(['sessions', 'AuditLog', 'idempotency_keys', 'session_bookings', 'blogs'
   },
 )
 
+it('says that the update of a document which the request has just added is not seen', () => {
+  const gapsOf = (left: Record<string, number>, ...names: string[]) => {
+    const calls = names.map((name) => call(`app->db ${name}`, { protocol: 'mongodb', kind: 'write' }))
+    const { blindSpots } = new Run().learns('order', sent(201, calls, left)).judged()
+    return blindSpots.flatMap(({ names: places }) => places)
+  }
+  expect(gapsOf({ orders: 1 }, 'insert orders', 'update orders')).toEqual(['orders (db)'])
+  expect(gapsOf({ 'shop.orders': 1 }, 'update orders', 'update orders')).toEqual(['shop.orders (db)'])
+  expect(gapsOf({ orders: 2 }, 'insert orders', 'insert orders', 'update stock')).toEqual([])
+})
+
 it('background calls are listed, and are no calls of the request', () => {
   const beat = call('worker->bank POST /heartbeats')
   const { background, requests } = new Run(sent(200, [beat]))
