@@ -11,7 +11,8 @@ const say = message.stores.store
 /** The bounds of all copies together. A collection that doesn't fit any more is only counted. */
 export const COPY = { documents: 150_000, bytes: 64e6 }
 const COLLECTIONS_MAX = 1_000
-const OWN_DATABASES = new Set(['admin', 'config', 'local'])
+/** An application whose URL ends in `/admin` keeps its data there, so that database is read. */
+const OWN_DATABASES = new Set(['config', 'local'])
 const BATCH_DOCUMENTS = 20_000
 
 export type Bson = typeof BSON

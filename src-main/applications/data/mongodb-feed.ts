@@ -45,9 +45,11 @@ const hasExpired = (document: Document, expiries: Rewritten['expiries']): boolea
 const rowOf = (document: Document | undefined): Row | null =>
   document ? Object.fromEntries(Object.entries(document).map(([field, value]) => [field, textOf(value)])) : null
 
-/** Returns the value at a path such as `stats.likes`. */
-export const valueAt = (document: Document, path: string): unknown =>
-  path.split('.').reduce<Document | undefined>((within, field) => within?.[field], document)
+/** Returns the value at a path such as `stats.likes`. In an array, it is an array of the values of its documents. */
+export const valueAt = (document: Document, path: string): unknown => path.split('.').reduce(memberOf, document)
+
+const memberOf = (within: unknown, field: string): unknown =>
+  Array.isArray(within) ? within.map((one) => memberOf(one, field)) : (within as Document | undefined)?.[field]
 
 /** Returns a value as an application would show it: an ObjectId as its digits, and a date in ISO 8601. */
 export function textOf(value: unknown): string | null {

@@ -12,6 +12,7 @@ const say = message.stores.query
 const OPTIONS = { maxTimeMS: STATEMENT_WITHIN_MS, useBigInt64: true }
 /** The codes of errors in the query itself, and of its limits. The texts of others may quote a document. */
 const OF_QUERY = new Set([2, 9, 13, 50, 168, 15952, 40323, 40324])
+const GROUPING = /^\$(?:group|count|bucket|facet|sortByCount)/
 
 export class MongodbQueries {
   /** by collection: the database in which it was found */
@@ -56,6 +57,7 @@ export class MongodbQueries {
 async function answerOf(collection: Collection, [first, ...rest]: Statement['calls']): Promise<Table> {
   const { method, args } = first!
   const further = rest.filter((call) => call.method !== 'toArray')
+  if (args.length > (/^(?:find|distinct)/.test(method) ? 2 : 1)) throw new Unreadable(say.noOptions(method))
   const [filter = {}, projection] = args as (Document | undefined)[]
   if (method === 'find' || method === 'findOne') {
     const cursor = collection.find(filter, { ...OPTIONS, ...(projection && { projection }) })
@@ -66,7 +68,7 @@ async function answerOf(collection: Collection, [first, ...rest]: Statement['cal
       else if (call.method === 'limit') limit = Math.min(limit, Number(call.args[0]) || limit)
       else throw new Unreadable(say.notMongodb)
     }
-    return tableOf(valuesIn(await cursor.limit(limit).toArray(), projection), true)
+    return columnOf(await cursor.limit(limit).toArray(), projection ?? {}, [])
   }
   if (further.length > 0) throw new Unreadable(say.notMongodb)
   if (method === 'countDocuments' || method === 'count')
@@ -84,14 +86,17 @@ async function aggregate(collection: Collection, stages: Document[]): Promise<Ta
   const documents = await collection.aggregate([...stages, { $limit: ANSWER_ROWS_MAX }], OPTIONS).toArray()
   const { $count, $group, $project } = stages.findLast((one) => one['$count'] ?? one['$group'] ?? one['$project']) ?? {}
   if ($count) return countOf(documents[0]?.[$count] ?? 0)
-  const isGrouped = stages.some((one) => /^\$(?:group|count|bucket|facet|sortByCount)/.test(Object.keys(one)[0]!))
-  return tableOf(valuesIn(documents, $group ?? $project), !isGrouped)
+  return columnOf(documents, $group ?? $project ?? {}, stages)
 }
 
-/** Returns the first field that is asked for beside `_id`, or else `_id`. */
-function valuesIn(documents: readonly Document[], shape: Document = {}): unknown[] {
+/** Returns the first field that is asked for beside `_id`, or else `_id`. A computed number may stand for many things. */
+function columnOf(documents: readonly Document[], shape: Document, stages: readonly Document[]): Table {
   const field = Object.keys(shape).find((name) => name !== '_id' && shape[name]) ?? '_id'
-  return documents.map((document) => valueAt(document, field))
+  const computes = (stage: Document): boolean =>
+    GROUPING.test(Object.keys(stage)[0]!) || Object.hasOwn(stage['$addFields'] ?? stage['$set'] ?? {}, field)
+  // `items.$` asks for the item that has matched.
+  const values = documents.map((document) => valueAt(document, field.replace(/\.\$$/, '')))
+  return tableOf(values, typeof shape[field] !== 'object' && !stages.some(computes))
 }
 
 const countOf = (count: number): Table => ({ columns: [{ type: 'count', isStored: false }], rows: [[String(count)]] })

@@ -28,7 +28,22 @@ const NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?$/
 
 /** How the server takes a string: as it is, as a path if it begins with `$`, or as a regular expression. */
 type Place = 'filter' | 'expression' | 'pattern'
-const PLACE_OF: Readonly<Record<string, Place>> = { $match: 'filter', $expr: 'expression', $regex: 'pattern' }
+
+function placeOf(field: string, outer: Place): Place {
+  if (field === '$regex' || (field === 'regex' && outer === 'expression')) return 'pattern'
+  return field === '$match' ? 'filter' : field === '$expr' ? 'expression' : outer
+}
+
+/** By the shell's name. Each throws on a text that would otherwise become 0, and match other documents. */
+const TYPES: Readonly<Record<string, (value: string | number | undefined, bson: Bson) => unknown>> = {
+  ObjectId: (value, { ObjectId }) => new ObjectId(String(value)),
+  UUID: (value, { UUID }) => new UUID(String(value)),
+  ISODate: (value = Date.now()) => new Date(new Date(value).toISOString()),
+  NumberInt: (value) => Number(BigInt(value!)),
+  NumberLong: (value, { Long }) => Long.fromBigInt(BigInt(value!)),
+  NumberDecimal: (value, { Decimal128 }) => Decimal128.fromString(String(value)),
+}
+const SYNONYMS = new Map(Object.entries({ Date: 'ISODate', Long: 'NumberLong', Decimal128: 'NumberDecimal' }))
 
 /** @throws Unreadable */
 export function readStatement(written: string, valueOf: ValueOf, bson: Bson): Statement {
@@ -111,7 +126,7 @@ class Literals {
           one.properties.map((property) => {
             if (property.type !== 'Property') throw new Unreadable(say.notMongodb)
             const name = nameOf(property.key, property.computed)
-            return [name, this.valueOf(property.value, Object.hasOwn(PLACE_OF, name) ? PLACE_OF[name]! : place)]
+            return [name, this.valueOf(property.value, placeOf(name, place))]
           }),
         )
       case 'CallExpression':
@@ -133,16 +148,14 @@ class Literals {
 
   /** Returns the value of `ObjectId("…")` and the like. */
   private typed({ callee, arguments: [argument] }: Pick<CallExpression, 'callee' | 'arguments'>): unknown {
-    const { ObjectId, UUID, Long, Decimal128 } = this.bson
-    const type = nameOf(callee, false)
-    const value = argument ? this.valueOf(argument, 'filter') : undefined
-    if (value === null) return null
-    if (type === 'ISODate' || type === 'Date') return new Date((value as string | number | undefined) ?? Date.now())
-    if (type === 'ObjectId') return new ObjectId(String(value))
-    if (type === 'UUID') return new UUID(String(value))
-    if (type === 'NumberInt') return Number(value)
-    if (type === 'NumberLong' || type === 'Long') return Long.fromString(String(value))
-    if (type === 'NumberDecimal' || type === 'Decimal128') return Decimal128.fromString(String(value))
-    throw new Unreadable(say.notMongodb)
+    const name = nameOf(callee, false)
+    const type = SYNONYMS.get(name) ?? name
+    if (!Object.hasOwn(TYPES, type)) throw new Unreadable(say.notMongodb)
+    const value = argument && (this.valueOf(argument, 'filter') as string | number | null)
+    try {
+      return value === null ? null : TYPES[type]!(value, this.bson)
+    } catch {
+      throw new Unreadable(say.notOfType(name)) // the error itself may quote the value
+    }
   }
 }

@@ -56,6 +56,8 @@ export const stores = {
     notMongodb:
       'a query of MongoDB has the form db.orders.find({ … }), with find, findOne, countDocuments, distinct or aggregate, and has only literal values',
     onlyValues: 'a placeholder can stand only for a value, not for a name or within a /pattern/',
+    notOfType: (type: string) => `the statement has failed: ${type}(…) can’t convert its value`,
+    noOptions: (method: string) => `a check can’t pass options to ${method}`,
     refusedOperator: (operator: string) => `a check can’t use ${operator}, which writes or runs JavaScript`,
     severalDatabases: (collection: string, one: string) =>
       `several databases have the collection ${collection}. Name one, as in db.getSiblingDB("${one}").${collection}`,

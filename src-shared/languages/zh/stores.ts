@@ -52,6 +52,8 @@ export const stores: typeof en.stores = {
     notMongodb:
       'MongoDB 查询的形式是 db.orders.find({ … })，可以使用 find、findOne、countDocuments、distinct 或 aggregate，其中只能有字面量',
     onlyValues: '占位符只能代表值，不能用作名称，也不能写在 /pattern/ 中',
+    notOfType: (type) => `语句执行失败：${type}(…) 无法转换传入的值`,
+    noOptions: (method) => `检查不能向 ${method} 传递选项`,
     refusedOperator: (operator) => `检查不能使用 ${operator}，因为它会写入数据或执行 JavaScript`,
     severalDatabases: (collection, one) =>
       `多个数据库都有集合 ${collection}。请指定其中一个，例如 db.getSiblingDB("${one}").${collection}`,

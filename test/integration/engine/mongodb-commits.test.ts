@@ -72,6 +72,10 @@ it('reports old and new values after each kind of write, and leaves a single ser
     expect(await after(client.db('shop').collection('orders').insertOne(order))).toEqual([
       `shop.orders [${_id}] none -> _id=${_id} price=9.50 big=${big} at=1970-01-01T00:00:00.000Z stats={"likes":1,"price":"9.50"} items=["${_id}"] note=null`,
     ])
+    const notes = client.db('admin').collection('notes')
+    for (const _id of [1, 2])
+      expect(await after(notes.insertOne({ _id } as never))).toEqual([`admin.notes [${_id}] none -> _id=${_id}`])
+    expect(await data.query('db', 'db.notes.countDocuments()')).toMatchObject({ rows: [['2']] })
     expect(await changesOf(() => accounts.insertOne({ _id: 8 }))).toEqual(['db accounts +1 -0 ~0'])
     expect(await db.command({ hello: 1 })).not.toHaveProperty('setName')
 
@@ -132,7 +136,15 @@ it('answers the queries of checks, whose placeholders stay values', TIME, (conte
       .db('shop')
       .collection('orders')
       .insertMany([
-        { _id: id, ref: 'a', n: 1, state: 'paid', mailed: false, to: { city: 'Bonn' } },
+        {
+          _id: id,
+          ref: 'a',
+          n: 1,
+          state: 'paid',
+          mailed: false,
+          to: { city: 'Bonn' },
+          items: [{ sku: 'x' }, { sku: 'y' }],
+        },
         { ref: 'b', n: 2, state: 'open' },
         { ref: 'b', n: 3, state: 'open' },
       ])
@@ -152,6 +164,23 @@ it('answers the queries of checks, whose placeholders stay values', TIME, (conte
       ['db.getSiblingDB("shop").orders.distinct("state", { ref: /^b/ })', '', 'open: there, 1'],
       ['db.orders.aggregate([{ $group: { _id: null, sum: { $sum: "$n" } } }])', '', '6: there, single'],
       ['db.orders.aggregate([{ $match: { ref: "${id}" } }, { $count: "n" }])', 'c', '0: nothing, 0'],
+      ['db.orders.find({ n: 1 }, { "items.sku": 1 })', '', '["x","y"]: there, 1'],
+      ['db.orders.find({ "items.sku": "y" }, { "items.$": 1 })', '', '[{"sku":"y"}]: there, 1'],
+      ['db.orders.find({ n: 1 }, { n: { $size: "$items" } })', '', '2: there, single'],
+      [
+        'db.orders.aggregate([{ $match: { n: 1 } }, { $set: { n: { $size: "$items" } } }, { $project: { n: 1 } }])',
+        '',
+        '2: there, single',
+      ],
+      ['db.orders.count({ n: { $in: [NumberInt("${id}"), Long(${id}), NumberDecimal("2")] } })', '1', '2: there, 2'],
+      ['db.orders.count({ $expr: { $lt: [ISODate("${id}"), new Date()] } })', '2020-01-31', '3: there, 3'],
+      ...['ISODate', 'NumberLong', 'NumberInt', 'NumberDecimal'].map((type) => [
+        `db.orders.find({ n: { $gt: ${type}("\${id}") } })`,
+        'soon',
+        `${type}(…) can’t convert its value`,
+      ]),
+      ['db.orders.findOne({}, { n: 1 }, { sort: { n: -1 } })', '', 'can’t pass options to findOne'],
+      ['db.orders.count({ $expr: { $regexMatch: { input: "$ref", regex: "${id}" } } })', '.*', '0: nothing, 0'],
       ['db.missing.find()', '', ': nothing, 0'],
       ['db.orders.countDocuments({ ref: ${id} })', '{ "$ne": null }', '0: nothing, 0'],
       ['db.orders.countDocuments({ ref: "${id}" })', '", $or: [{}], x: "', '0: nothing, 0'],
