@@ -96,3 +96,20 @@ export function flatten(json: unknown, path: string, into: Map<string, string | 
     into.set(`${path}[]`, String(entries.length - named.length))
   for (const [key, value] of named) flatten(value, path ? `${path}.${key}` : key, into, depth - 1)
 }
+
+/** Returns the sum of each number in the entries of each list, by its path, such as `items[].votes`. */
+export function sumLists(json: unknown, path = '', depth = DEPTH_MAX): [path: string, sum: number][] {
+  if (typeof json !== 'object' || json === null || depth === 0) return []
+  if (!Array.isArray(json))
+    return Object.entries(json).flatMap(([key, value]) =>
+      FIELD_NAME.test(key) ? sumLists(value, path ? `${path}.${key}` : key, depth - 1) : [],
+    )
+  const sums = new Map<string, number>()
+  for (const entry of json) {
+    const values = new Map<string, string | null>()
+    flatten(entry, `${path}[]`, values, depth)
+    for (const [place, value] of values)
+      if (value !== null) sums.set(place, (sums.get(place) ?? 0) + (isNumeric(value) ? Number(value) : NaN))
+  }
+  return [...sums].filter(([, sum]) => Number.isFinite(sum))
+}

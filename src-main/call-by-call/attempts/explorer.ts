@@ -230,7 +230,7 @@ export class Explorer {
     for (let waitMs = PROBE_AFTER_MS; !this.halt.reason; waitMs = Math.min(2 * waitMs, PROBE_AFTER_MS_MAX)) {
       const request = await this.prepare(name)
       if (!('error' in request)) {
-        const { sent } = await this.observer.try(request, { until: 'quiet', role: 'aside' })
+        const { sent } = await this.observer.try(request, { until: 'quiet', role: 'aside', isProbe: true })
         if (this.showsHealth(name, sent, broken)) return true
         if (sent.answer.outcome !== 'ok') this.sender.forget({ keepsSetup: false }) // a restart may have ended the session
       }

@@ -46,6 +46,8 @@ export interface TryOrder {
   until: RequestOrder['until']
   /** `repeat`: the same bytes were sent before. `varied`: it has another value. `aside`: it prepares or checks an attempt, so the data isn't read */
   role: 'first' | 'repeat' | 'varied' | 'aside'
+  /** The system may still be broken, so the try says nothing about the pace of its request. */
+  isProbe?: true
   /** Whether the data shows that the work is over. Until then the try is watched on, for at most `settleMs` */
   isAtRest?: ((sent: Try) => boolean) | undefined
   /** the calls that the request makes without a fault, once they are known */
@@ -196,7 +198,7 @@ export class Observer {
       ...sentWith(after ?? (await read()), after !== null),
       ...(notReconnected.length > 0 && { notReconnected }),
     }
-    if (after && isPlain) this.paces.set(request.name, learnedPace(sent, knowledge))
+    if (after && isPlain && !order.isProbe) this.paces.set(request.name, learnedPace(sent, knowledge))
     else if (after) this.abandoned = withAbandoned(moment, knowledge).abandoned
     return { sent, faults: hits, settledMs: settledMs() }
   }

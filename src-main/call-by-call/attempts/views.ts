@@ -1,8 +1,8 @@
 /** Finds out how a write changes what the system's own reading requests show, by sending them before and after it. */
 import type { ViewChange } from '@shared/run/records/attempt'
 import type { HeldRequest, HeldView, ViewAnswer } from '../../load/named/sender'
-import { FOUND, mentionsOf, REFUSED } from '../search/columns'
-import { describeChange, flatten, type Reference } from './cells'
+import { FOUND, mentionsOf, REFUSED, sumOf } from '../search/columns'
+import { describeChange, flatten, type Reference, sumLists } from './cells'
 
 /** A shorter value, such as 1 or "de", also stands in an answer by chance. */
 const MENTION_CHARS_MIN = 4
@@ -103,6 +103,7 @@ export class Views {
     if (location) places.set(LOCATION, location)
     // A page differs in its tokens and times, so only what it mentions counts.
     if (json !== undefined || /^\s*[^\s<]/.test(text)) flatten(json ?? text, '', places)
+    for (const [path, sum] of sumLists(json)) places.set(sumOf(path), String(sum))
     return places
   }
 }

@@ -95,10 +95,12 @@ function belongsTo(group: readonly Caused[], result: Caused, isIdempotent: boole
     resent !== null && cause.resent !== null && retryOf(resent) !== retryOf(cause.resent)
   if (group.some(isOtherRetry)) return false
   if (suspicion.kind === 'done-twice') return group.some((other) => hasSameRemedy(other, result, isIdempotent))
+  // A service that consumes one message and publishes another can lose each in its own way.
+  const reasons = [...group, result].flatMap(({ cause: { lostMessage } }) => lostMessage.slice(0, 1))
+  if (reasons.length > 1 && cause.lostMessage.length > 0)
+    return reasons.every(({ why, link }) => why === reasons[0]!.why && link === reasons[0]!.link)
   if (first.cause.service !== cause.service || first.cause.tornIn !== cause.tornIn) return false
   if (cause.tornIn !== null) return true
-  // A service that consumes one message and publishes another can lose each in its own way.
-  if (new Set([...group, result].flatMap((one) => one.cause.lostMessage[0]?.why ?? [])).size > 1) return false
   const isUnfinished = (one: Caused): boolean => one.suspicion.kind === 'lost' || one.suspicion.kind === 'half-done'
   if (!isUnfinished(first) || !isUnfinished(result)) return false
   const hasLess = (other: Caused): boolean => other.cause.missing.every((key) => cause.missing.includes(key))

@@ -12,6 +12,9 @@ export const FOUND = '(found)'
 export const REFUSED = '(refused)'
 export const mentionsOf = (field: string): string => `(sent ${field})`
 export const mentionedField = (place: string): string | undefined => /^\(sent (.*)\)$/s.exec(place)?.[1]
+/** A list also has the sum of each number in its entries, such as `sum(items[].votes)`. */
+export const sumOf = (path: string): string => `sum(${path})`
+export const isSum = (place: string): boolean => place.startsWith('sum(')
 
 export type Place = Omit<Effect, 'count'>
 

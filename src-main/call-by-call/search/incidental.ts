@@ -8,7 +8,7 @@ import type { Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import type { Background } from './background'
 import { isDelivery, nameKey } from './calls'
-import { type Column, effectKey, FOUND, mentionedField, REFUSED } from './columns'
+import { type Column, effectKey, FOUND, isSum, mentionedField, REFUSED } from './columns'
 import { callCountedBy, type Scale } from './effects'
 import { createsSomething, returnsNothing } from './repeats'
 
@@ -74,7 +74,6 @@ export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sampl
     const call = callCountedBy(effect, example.calls)
     if (call?.kind === 'opaque') return 'opaque'
     const mayStoreNothing = call?.fingerprints && call.keyHash === undefined && !createsSomething(call, fields)
-    // A consumer may recognize a message that it has had before.
     return mayStoreNothing || (call && isDelivery(call)) ? 'calls' : null
   }
   const isOverwrite = isIdempotent && sample.overwrites && !stored.some(isAmount)
@@ -83,11 +82,13 @@ export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sampl
 
 /**
  * Whether a place in an answer tells anything. In an answer about a new thing, an id is no effect. A list stops growing
- * when its page is full, so it isn't counted where a new value of the request shows the same.
+ * when its page is full, so it isn't counted where a new value of the request shows the same. Its sums
+ * count only if nothing else in the answer changes, because they also move with the ids of new entries.
  */
 export function isTelling({ at, name }: Effect, { example, columns }: Sample): boolean {
   const column = columns.get(effectKey({ kind: 'shown', at, name }))
   const { cells, isNew } = example.views!.find(({ request }) => request === at)!
+  if (isSum(name)) return !isNew && cells.every((cell) => isSum(cell.column))
   const fresh = cells
     .filter((cell) => mentionedField(cell.column) !== undefined && !cell.from)
     .map((cell) => cell.column)

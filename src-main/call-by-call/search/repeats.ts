@@ -6,7 +6,7 @@ import type { CallName } from '@shared/call-by-call/settings'
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import type { Fingerprint } from '@shared/run/records/calls'
-import { nameKey, wasAccepted } from './calls'
+import { isDelivery, nameKey, wasAccepted } from './calls'
 
 /** What the sendings without a fault show about the calls of each name, by `nameKey`. */
 export type CallFields = ReadonlyMap<string, LearnedFields>
@@ -70,6 +70,9 @@ export function learnFields(sendings: readonly (readonly SeenCall[])[]): CallFie
  */
 export function timesActed(accepted: readonly SeenCall[], fields: CallFields): { atLeast: number; atMost: number } {
   if (accepted.length === 0) return { atLeast: 0, atMost: 0 }
+  // A consumer may recognize a message that it has had before.
+  if (isDelivery(accepted[0]!))
+    return { atLeast: new Set(accepted.map(({ message }) => message!.hash)).size, atMost: accepted.length }
   if (accepted.every(({ fingerprints }) => !fingerprints)) {
     const count = new Set(accepted.map(({ keyHash }, index) => keyHash ?? index)).size
     return { atLeast: count, atMost: count }

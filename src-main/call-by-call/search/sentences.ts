@@ -9,7 +9,7 @@ import { briefName, callsApplication, dataInOf, isDelivery, nameKey } from './ca
 import { resentCalls } from './causes'
 import type { Footprint } from './footprint'
 import { FOUND, mentionedField, REFUSED } from './columns'
-import { nameOf } from './effects'
+import { callCountedBy, nameOf } from './effects'
 import { extentOf, isReadable } from './extent'
 import { compareTries } from './repeats'
 import type { Question } from './suspicion'
@@ -38,6 +38,8 @@ export function sentencesOf({ results, doubts, isRisk, alsoIn }: Found, footprin
   const { kind, faults, isByRepeat } = shown.suspicion
   const attempt = shown.shownBy.at(-1)!
   const { request, first } = attempt
+  // A key from the user also stops the retries behind it, but not a broker that delivers a message again.
+  const byRepeat = results.find((one) => one.suspicion.isByRepeat)
   return {
     headline: say.headlines[kind](request, isRisk),
     condition: say.condition(conditionsOf(withTransactions(faults, attempt, footprint), isByRepeat)),
@@ -49,7 +51,7 @@ export function sentencesOf({ results, doubts, isRisk, alsoIn }: Found, footprin
       ...otherResults(results, footprint),
       ...(alsoIn.length > 0 ? [say.evidence.alsoIn(alsoIn)] : []),
     ]),
-    remedy: remedyOf(results.find((one) => kind === 'done-twice' && one.suspicion.isByRepeat) ?? shown, footprint),
+    remedy: remedyOf((kind === 'done-twice' && !shown.cause.resent?.message && byRepeat) || shown, footprint),
   }
 }
 
@@ -186,7 +188,10 @@ function evidenceOf({ suspicion, shownBy, control }: Confirmed, footprint: Footp
 function effectClauses(effects: readonly EffectDifference[], example: Try, before: readonly Effect[] = []): Text[] {
   const clauses = effects.slice(0, NAMED_MAX).map((effect, index) => {
     const { kind, at, name, column, count, expected, values = null } = effect
-    if (kind === 'calls') return say.effects.calls(calleeOf(at), briefName(name), count, expected)
+    if (kind === 'calls') {
+      const clause = callCountedBy(effect, example.calls)?.message ? say.effects.messages : say.effects.calls
+      return clause(calleeOf(at), briefName(name), count, expected)
+    }
     if (kind === 'shown') return shownClause(effect)
     if (kind === 'increments' || column !== undefined)
       return say.effects.column(nameOf(effect), count, expected, values)

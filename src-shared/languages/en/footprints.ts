@@ -105,6 +105,8 @@ export const footprints = {
       count === 0
         ? `${callee} has accepted no ${call}`
         : `${callee} has accepted ${call}${count === expected ? '' : ` ${times(count)} instead of ${times(expected)}`}`,
+    messages: (receiver: string, call: string, count: number, expected: number) =>
+      `${receiver} has ${count === 0 ? 'not ' : ''}taken the message${count === 0 || count === expected ? '' : ` ${times(count)} instead of ${times(expected)}`} (${call})`,
     column: (column: string, count: number, expected: number, values: Values) =>
       count === 0 && values === null ? `${column} did not get its new value` : changed(column, count, expected, values),
     shown: (request: string, place: string, count: number, expected: number, values: Values) =>

@@ -79,6 +79,10 @@ export const footprints: typeof en.footprints = {
       count === 0
         ? `${callee} 没有接受过 ${call}`
         : `${callee} 接受了 ${count} 次 ${call}${count === expected ? '' : `（应为 ${expected} 次）`}`,
+    messages: (receiver, call, count, expected) =>
+      count === 0
+        ? `${receiver} 没有收下这条消息（${call}）`
+        : `${receiver} 收下了 ${count} 次这条消息（${call}${count === expected ? '' : `，应为 ${expected} 次`}）`,
     column: (column, count, expected, values) =>
       count === 0 && values === null ? `${column} 没有得到新值` : changed(column, count, expected, values),
     shown: (request, place, count, expected, values) =>

@@ -36,6 +36,17 @@ describe('a reading request', () => {
     expect(placesIn(changes)).toEqual(['(sent title)', 'n', 'by', 'all[]'])
   })
 
+  it('shows the sums of the numbers in a list, also if they are written as texts', async () => {
+    const board = (votes: string) => ({
+      top: [
+        { name: 'joy', votes },
+        { name: 'tea', votes: '2' },
+      ],
+    })
+    const { views } = await viewed(board('3'), board('4'))
+    expect(views[0]!.cells).toMatchObject([{ column: 'sum(top[].votes)', from: 5, to: 6 }])
+  })
+
   it('shows only the values that were sent if it is a page', async () => {
     expect(placesIn(await viewed('<p>token 1', `<p>token 2, ${TITLE}`))).toEqual(['(sent title)'])
   })

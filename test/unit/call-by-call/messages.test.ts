@@ -1,0 +1,83 @@
+/** What the judge makes of messages and gRPC calls whose work no store shows. `bakery.test.ts` has real runs. */
+import { describe, expect, it } from 'vitest'
+import { translated } from '@shared/languages/translated'
+import { linksAwaitingMessages } from '../../../src-main/call-by-call/search/messages'
+import { call, lostAnswer, lostCall, Run, sent } from './recorded-attempts'
+
+const message = (...risks: string[]) => ({ hash: 'a', ...(risks.length > 0 && { risks }) })
+const amqp = (text: string, facts: object) => call(text, { protocol: 'amqp', connection: 1, ...facts })
+const publish = amqp('app->broker PUBLISH orders', { kind: 'write', message: message() })
+const deliver = amqp('worker->broker DELIVER orders', {
+  ...{ kind: 'delivery', isPushed: true, isChanging: undefined },
+  message: message(),
+})
+const insert = call('worker->db INSERT INTO orders')
+
+describe('a message', () => {
+  it('counts as an effect only at the last place at which it can be seen', () => {
+    const effectsOf = (usual) => new Run().learns('order', usual).judged().requests[0]!.footprint!.effects
+    expect(effectsOf(sent(202, [publish]))).toMatchObject([{ at: 'app->broker', name: 'PUBLISH orders' }])
+    expect(effectsOf(sent(202, [publish, deliver]))).toMatchObject([{ at: 'broker->worker' }])
+    expect(effectsOf(sent(202, [publish, deliver, insert], { orders: 1 }))).toMatchObject([{ at: 'db' }])
+  })
+
+  it('with a risk on the wire is no finding until a fault has lost it', () => {
+    const risky = { ...publish, ending: 'sent', message: message('no-confirms') }
+    const run = new Run().learns('order', sent(202, [risky, deliver]))
+    expect(run.tries(sent(503, [lostCall(risky)])).judged().findings).toEqual([])
+    const losing = new Run().learns('order', sent(202, [risky, deliver])).confirms(sent(202, [lostCall(risky)]))
+    expect(losing.judged().evidence).toMatch(/worker has not taken the message.* app publishes without confirms/)
+  })
+
+  it('that comes twice is only a question if nothing shows what its consumer does', () => {
+    const again = sent(202, [publish, { ...lostAnswer(deliver), broken: 'lost-ack' }, deliver])
+    const { findings, questions } = new Run()
+      .learns('order', sent(202, [publish, deliver]))
+      .confirms(again)
+      .judged()
+    expect(findings).toEqual([])
+    expect(translated(questions![0]!.evidence)).toContain('broker delivered the message to worker again')
+  })
+
+  it('that is rejected may be in a dead-letter queue', () => {
+    const rejected = sent(202, [publish, { ...deliver, error: 'REJECTED' }, lostCall(insert)])
+    const usual = sent(202, [publish, deliver, insert], { orders: 1 })
+    expect(new Run().learns('order', usual).confirms(rejected).judged().findings).toMatchObject([{ certainty: 'risk' }])
+  })
+
+  it('is awaited after a fault on its consumer’s link, until it has come again', () => {
+    const usual = sent(202, [publish, deliver]).calls
+    expect(linksAwaitingMessages(sent(202, [publish, lostCall(deliver)]), usual)).toEqual(['worker->broker'])
+    expect(linksAwaitingMessages(sent(202, [publish, lostCall(deliver), deliver]), usual)).toEqual([])
+    expect(linksAwaitingMessages(sent(202, [lostCall(publish)]), usual)).toEqual([])
+  })
+
+  it('belongs to the request that has published it, also if the idle system gets such messages', () => {
+    const idle = sent(200, [{ ...deliver, message: { hash: 'tick' } }])
+    const late = { ...deliver, atMs: 50 }
+    const { footprint } = new Run(idle).learns('order', sent(202, [publish, late])).judged().requests[0]!
+    expect(footprint!.calls.map((one) => one.call)).toEqual(['PUBLISH orders', 'DELIVER orders'])
+  })
+})
+
+describe('a gRPC call', () => {
+  const grpc = (method: string, answer: object) =>
+    call(`app->till GRPC /Till/${method}`, {
+      ...{ protocol: 'grpc', kind: 'opaque', isChanging: undefined },
+      fingerprints: { request: { body: 'same' }, answer },
+    })
+
+  it('counts if it returns nothing or something new, and is named as not judged otherwise', () => {
+    const sendings = ['a', 'b', 'c', 'd'].map((receipt) =>
+      sent(200, [grpc('Price', { body: '250' }), grpc('Charge', { body: receipt }), grpc('Notify', {})]),
+    )
+    const { requests, notSeen } = new Run().learns('pay', sendings).judged()
+    expect(requests[0]!.footprint!.effects.map(({ name }) => name)).toEqual(['GRPC /Till/Charge', 'GRPC /Till/Notify'])
+    expect(notSeen).toContain('nothing shows that these calls change anything: GRPC /Till/Price')
+  })
+
+  it('has only read if its service has used a store and left it as it was', () => {
+    const usual = sent(200, [grpc('Find', {}), call('till->db SELECT * FROM items'), insert], { orders: 1 })
+    expect(new Run().learns('pay', usual).judged().requests[0]!.footprint!.effects).toMatchObject([{ at: 'db' }])
+  })
+})
