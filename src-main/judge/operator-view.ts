@@ -16,7 +16,7 @@ import {
   type Signal,
   signals,
 } from './diagnosis/observed'
-import { isSubscription } from './links/seen'
+import { subscriptionTest } from './links/seen'
 import type { Good } from './requests'
 import type { TimedProbe, TimedRun } from './timed-run'
 
@@ -75,11 +75,12 @@ function* seenByClients({ requests }: TimedRun, good: Good): Iterable<ObservedRe
 }
 
 /** An answer that a fault made up looks like any other. */
-function* seenOnLinks({ calls }: TimedRun): Iterable<ObservedCall> {
-  for (const call of calls) {
+function* seenOnLinks(run: TimedRun): Iterable<ObservedCall> {
+  const isSubscription = subscriptionTest(run)
+  for (const call of run.calls) {
     const { link, atMs, tookMs, ending, request } = call
     if (ending === 'sent' || call.isPushed || (call.kind === 'delivery' && ending === 'answered')) continue
-    if ((call.isStreaming && ending !== 'cut' && !isErrorAnswer(call)) || isSubscription(call)) continue
+    if ((call.isStreaming || isSubscription(call)) && ending !== 'cut' && !isErrorAnswer(call)) continue
     const isAnswer = ending === 'answered' || ending === 'injected'
     const seen = isAnswer ? (isErrorAnswer(call) ? 'error' : 'answer') : ending
     yield { link, atMs, tookMs, isRead: request !== undefined, ending: seen }

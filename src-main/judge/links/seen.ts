@@ -70,6 +70,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   if (links.length === 0) return []
   const presence = presenceOf(run, Math.min(...around.faults.map(({ result }) => result.requested_ms ?? Infinity)))
   const routes = earlyRoutes(run)
+  const isSubscription = subscriptionTest(run)
   const found = new Map(
     links.map(({ link, caller }) => {
       const clocks = clocksOf(routes.get(link) ?? new Map(), caller.isWorker ? presence : { ...presence, jobs: [] })
@@ -157,9 +158,20 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
 }
 
 /** Of a call without an answer, the lab knows only that it has passed it on. */
-/** A stream on which nothing comes looks like any call, except that it is open for the whole run and has no deadline. */
-export const isSubscription = ({ kind, ending, atMs, deadlineMs, fault }: TimedCall): boolean =>
-  kind === 'opaque' && ending === 'open' && atMs < 0 && deadlineMs === undefined && fault === undefined
+/**
+ * Returns a test for the streams on which nothing may ever come. Such a stream looks like any call, so its method counts
+ * as a subscription if one of its calls had no deadline, began before the load, and stayed open during it.
+ */
+export function subscriptionTest({ calls }: TimedRun): (call: TimedCall) => boolean {
+  const nameOf = ({ link, request }: TimedCall): string => `${link} ${request}`
+  const names = new Set<string>()
+  for (const call of calls) {
+    if (call.atMs >= 0) break
+    if (call.kind === 'opaque' && call.deadlineMs === undefined && call.atMs + call.tookMs >= LONG_MS)
+      names.add(nameOf(call))
+  }
+  return (call) => call.kind === 'opaque' && call.fault === undefined && names.has(nameOf(call))
+}
 
 function wasDelivered(call: TimedCall): boolean {
   if (call.ending === 'sent') return !call.isWithheld

@@ -6,6 +6,7 @@ import { listFaultFacts } from '@shared/result/facts/faults'
 import { toldFault } from '@shared/result/opening/told-fault'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import type { ReportModel } from '@shared/run/report'
+import { subscriptionTest } from '../../../src-main/judge/links/seen'
 import { type Call, isInFault, judgeShop, service, type Shop } from './shop'
 
 const grpc = (more: Call = {}): Call =>
@@ -35,6 +36,16 @@ it('a stream of messages is neither a long wait nor a call that was given up', (
   ]
   expect(seen({})).toEqual([2_000, 80])
   expect(seen({ isStreaming: true })).toEqual([undefined, 0])
+})
+
+it('a silent stream that was open before the load makes a subscription of its method', () => {
+  const watch = grpc({ request: 'GRPC /a.Pay/Watch', tookMs: 20_000 })
+  const isSubscription = (first: Call): boolean[] => {
+    const test = subscriptionTest({ calls: [{ ...watch, atMs: -100, ...first }] } as never)
+    return [watch, grpc()].map((call) => test({ ...call, atMs: 9_000 } as never))
+  }
+  expect(isSubscription({})).toEqual([true, false])
+  for (const other of [{ tookMs: 150 }, { deadlineMs: 30_000 }]) expect(isSubscription(other)).toEqual([false, false])
 })
 
 it('an http-error is told with the code that the caller got', () => {
