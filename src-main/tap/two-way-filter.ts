@@ -141,11 +141,11 @@ export class TwoWayFilter implements Filter {
     if (at < chunk.length) lane.write(chunk.subarray(at))
   }
 
+  /** A fault that has ended can still leave answers to renumber, or the rest of a refused request to drop. */
   private mayChange(): boolean {
     const { context } = this
-    return (
-      this.dialogue.isRenumbering || context.mayHit('request') || context.mayHit('answer') || context.mayHit('body')
-    )
+    if (this.dialogue.isRenumbering || this.refusals.size > 0) return true
+    return context.mayHit('request') || context.mayHit('answer') || context.mayHit('body')
   }
 
   private began(request: Request, place: RequestPosition | undefined): void {
@@ -206,10 +206,9 @@ export class TwoWayFilter implements Filter {
       if (isLost) this.lose({ call, hit, ahead: new Set() })
     }
     // One acknowledgement may cover many deliveries, so each gets its own.
-    if (!lane.isStalled && calls.some(([{ hit }]) => hit))
-      lane.replace(
-        Buffer.concat(answers.map(([one]) => this.dialogue.acknowledgement(one, !!this.calls.get(one)?.hit))),
-      )
+    const isRequeued = (request: Request): boolean => this.calls.get(request)?.hit?.action.kind === 'redelivery'
+    if (!lane.isStalled && answers.some(([one]) => isRequeued(one)))
+      lane.replace(Buffer.concat(answers.map(([one]) => this.dialogue.acknowledgement(one, isRequeued(one)))))
     for (const [call, outcome] of calls) {
       call.isAnswered = true
       if (lane.isStalled) call.taken ??= { answer: outcome, pieces: [], headBytes: 0 }

@@ -155,6 +155,20 @@ it('after a lost publish only the confirms ahead of it pass, and not even a hear
   expect(filter.waiting()).toMatchObject([{ request: 'PUBLISH jobs', fault: 'f', isWithheld: true }])
 })
 
+it('an error of the channel reaches the publisher unchanged, also just after a lost publish', () => {
+  const turns = [up(methodFrame(1, 'basic.qos'), ...publish(1), ...publish(1)), down(closing(1, 404))]
+  const { sentBy } = played(turns, 'lost-call', { as: 'silence', statement: 'PUBLISH', nth: 2 })
+  expect(sentBy('service')).toEqual(closing(1, 404))
+})
+
+it('the broker gets no byte of a refused publish, even if the fault ends before its body', () => {
+  const [method, header, body] = publish(2) as [Buffer, Buffer, Buffer]
+  const { filter, hooks, sentBy } = played([up(method, header)], 'broker-error', { error: 'nack' })
+  hooks.clear()
+  for (const piece of [body.subarray(0, 3), body.subarray(3), HEARTBEAT]) filter.fromCaller(piece)
+  expect(sentBy('caller')).toEqual(HEARTBEAT)
+})
+
 it('a fault on answers does not count the calls to which none is due', () => {
   const turns = [up(...publish(2), ...publish(1)), down(settling(1, 'basic.ack', 1))]
   expect(played(turns, 'lost-answer', { as: 'silence', statement: 'PUBLISH', nth: 1 }).filter.isSilenced).toBe(true)

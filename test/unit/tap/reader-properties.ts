@@ -95,7 +95,7 @@ export function play(
         bytes.subarray(at, (at += sizes[piece++ % sizes.length]!)),
       )
   const sent = () => ({ caller: Buffer.concat(passed.caller), service: Buffer.concat(passed.service) })
-  return { filter, calls, records, waits, passed, unread: [...unread], sent }
+  return { filter, hooks, calls, records, waits, passed, unread: [...unread], sent }
 }
 
 const RETAINED_BYTES_MAX = 16 * 2 ** 20
