@@ -8,7 +8,7 @@
  *
  * If the connection turns out to carry something else, a `ByteFilter` takes over.
  */
-import type { CallAction, CallHook } from '@shared/plan/faults/call-hook'
+import type { CallHook } from '@shared/plan/faults/call-hook'
 import { type CallEnding, SKIPPED, type UnreadReason } from '@shared/run/records/calls'
 import type { UnreadName } from '@shared/protocols/unread'
 import type { Ending } from '../lab/processes/sockets'
@@ -346,18 +346,15 @@ export class CallFilter implements Filter {
   }
 
   /** @param answer null = the request is offered */
-  private candidate({ request }: OpenCall, answer: Answer | null): Candidate {
-    const allows = (action: CallAction): boolean => {
+  private candidate(call: OpenCall, answer: Answer | null): Candidate {
+    const { request } = call
+    return call.candidate(this.protocol.traits, answer, (action) => {
       if (request.isOneWay) return action.kind === 'silence' || action.kind === 'reset'
       if (action.kind === 'trickle' && !this.protocol.endlessAnswer) return false
       if (action.kind !== 'error') return !request.isLogin
       const failure = this.conversation.failure(request, action)
       return failure !== null && (answer === null || !failure.substitute)
-    }
-    const { name, isLogin = false, isOneWay = false } = request
-    const call = { name, status: answer?.status ?? null }
-    const { namedBy } = this.protocol.traits
-    return { call, namedBy, isLogin, isOneWay, isEmpty: answer?.isEmpty === true, allows }
+    })
   }
 
   private assign(call: OpenCall, hit: HookHit | null): void {

@@ -1,8 +1,8 @@
 /** What the tap knows about one call until it ends, and the record that it makes of it. */
 import type { CallAnswer, CallEnding } from '@shared/run/records/calls'
-import type { ProtocolName } from '@shared/protocols/protocols'
+import type { ProtocolName, ProtocolTraits } from '@shared/protocols/protocols'
 import { msSince, type FilteredCall, type WaitingCall } from './filter'
-import type { HookHit, Turns } from './hooks'
+import type { Candidate, HookHit, Turns } from './hooks'
 import type { Answer, ErrorReply, Request } from './protocols/protocol'
 
 export class OpenCall {
@@ -55,14 +55,26 @@ export class OpenCall {
     return call
   }
 
-  /** Records it, unless that has been done, and tells its fault. */
-  settle(protocol: ProtocolName, ending: CallEnding, record: (call: FilteredCall) => void): void {
+  /** Returns what the faults are offered. @param answer null = they are offered the request */
+  candidate(
+    { namedBy }: ProtocolTraits,
+    answer: Omit<Answer, 'isLast'> | null,
+    allows: Candidate['allows'],
+  ): Candidate {
+    const { name, isLogin = false, isOneWay = false, isPushed = false, message } = this.request
+    const isFirstAck = isPushed && answer !== null && !answer.error && !message?.isRedelivered
+    const call = { name, status: answer?.status ?? null, isFirstAck }
+    return { call, namedBy, isLogin, isOneWay, isEmpty: answer?.isEmpty === true, allows }
+  }
+
+  /** Records it, unless that has been done, and tells its fault. @param isActionDue the fault has still to act */
+  settle(protocol: ProtocolName, ending: CallEnding, record: (call: FilteredCall) => void, isActionDue = false): void {
     if (this.isRecorded) return
     this.isRecorded = true
     const call = this.recordOf(protocol, ending)
     if (call) record(call)
-    if (ending === 'given-up') this.hit?.givenUp()
-    this.hit?.carriedOut()
+    if (ending === 'given-up' && !this.request.isPushed) this.hit?.givenUp()
+    if (!isActionDue) this.hit?.carriedOut()
   }
 
   /** Returns its record; null for a login that has not failed. */

@@ -6,7 +6,6 @@
  * after a loss nothing more arrives in that direction, not even a heartbeat. The calls ahead get a moment for their
  * answers, and then the whole connection is silent, or is reset. Only the service's own errors spare later calls.
  */
-import type { CallAction } from '@shared/plan/faults/call-hook'
 import type { CallEnding } from '@shared/run/records/calls'
 import { AnswerDelay } from './answer-delay'
 import type { CallContext } from './call-filter'
@@ -152,7 +151,7 @@ export class TwoWayFilter implements Filter {
     const { lane } = this
     const call = new OpenCall(lane.beganNs, request, place?.stream, place?.transaction)
     const mayBeHit = lane.isHolding && !this.hasSilence
-    const { hit, turns } = this.context.hooks.offerRequest(this.candidate(request, null), mayBeHit)
+    const { hit, turns } = this.context.hooks.offerRequest(this.candidate(call, null), mayBeHit)
     call.turns = turns
     call.isWithheld = lane.isStalled
     if (hit) this.hitRequest(call, hit)
@@ -199,7 +198,7 @@ export class TwoWayFilter implements Filter {
       if (!call) continue
       calls.push([call, outcome])
       if (!lane.isHolding || this.hasSilence) continue
-      const hit = (call.hit = this.context.hooks.offerAnswer(this.candidate(request, outcome), call.turns))
+      const hit = (call.hit = this.context.hooks.offerAnswer(this.candidate(call, outcome), call.turns))
       if (!hit) continue
       const isLost = hit.action.kind !== 'redelivery'
       call.taken = { answer: outcome, pieces: isLost ? lane.valve.take() : [], headBytes: 0 }
@@ -235,17 +234,13 @@ export class TwoWayFilter implements Filter {
   }
 
   /** @param answer null = the request is offered */
-  private candidate(request: Request, answer: Outcome | null): Candidate {
-    const { name, isLogin = false, isOneWay = false, isPushed = false } = request
-    const allows = (action: CallAction): boolean => {
-      if (isLogin || action.kind === 'trickle') return false
+  private candidate(call: OpenCall, answer: Outcome | null): Candidate {
+    const { request } = call
+    return call.candidate(this.protocol.traits, answer, (action) => {
+      if (request.isLogin || action.kind === 'trickle') return false
       if (action.kind === 'error') return answer === null && this.dialogue.failure(request, action) !== null
-      return action.kind !== 'delay' || (!isPushed && !isOneWay)
-    }
-    const { namedBy } = this.protocol.traits
-    const isFirstAck = isPushed && answer !== null && !answer.error && !request.message?.isRedelivered
-    const call = { name, status: null, isFirstAck }
-    return { call, namedBy, isLogin, isOneWay, isEmpty: answer?.isEmpty === true, allows }
+      return action.kind !== 'delay' || (!request.isPushed && !request.isOneWay)
+    })
   }
 
   private lose(loss: Loss): void {
@@ -327,10 +322,6 @@ export class TwoWayFilter implements Filter {
   private conclude(call: OpenCall, ending: CallEnding): void {
     this.calls.delete(call.request)
     this.loss?.ahead.delete(call)
-    call.isRecorded = true
-    const record = call.recordOf(this.protocol.name, ending)
-    if (record) this.context.record(record)
-    if (ending === 'given-up' && !call.request.isPushed) call.hit?.givenUp()
-    if (this.loss?.call !== call) call.hit?.carriedOut()
+    call.settle(this.protocol.name, ending, this.context.record, this.loss?.call === call)
   }
 }
