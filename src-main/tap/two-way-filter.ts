@@ -316,6 +316,7 @@ export class TwoWayFilter implements Filter {
       this.conclude(call, ending)
     }
     this.block.end(false)
+    this.dialogue.closed()
     loss?.hit.carriedOut()
   }
 

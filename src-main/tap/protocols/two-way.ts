@@ -35,6 +35,8 @@ export interface Dialogue<R extends Request = Request> {
   acknowledgement(request: R, isRequeued: boolean): Buffer
   /** Frees what it remembers, because the rest of the connection is not read. */
   forget(): void
+  /** Frees what the service drops with the connection. It may be called more than once. */
+  closed(): void
 }
 
 export type Failure = Refusal | Shutdown | Block

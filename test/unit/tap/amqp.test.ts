@@ -117,6 +117,14 @@ describe('AMQP', () =>
         yield up(bits(FRAME.body), unsigned(1, 2), unsigned(1e9, 4))
         for (let count = 0; count < 100; count++) yield ['caller', piece]
       },
+      *'consumers that are canceled without a reply'() {
+        yield* OPENING.turns
+        for (let count = 0; count < 100_000; count++) {
+          const tag = shortText(`${count}`.padStart(200))
+          const consume = methodFrame(3, 'basic.consume', ZERO, shortText(''), tag, bits(8), NO_TABLE)
+          yield up(consume, methodFrame(3, 'basic.cancel', tag, bits(1)))
+        }
+      },
       *'publishes that are never confirmed'() {
         const some = up(...Array.from({ length: 1_000 }, () => publish(1, '')).flat())
         yield* OPENING.turns
@@ -183,6 +191,21 @@ it('a consumer at work waits for nothing, and gives its messages up with its cha
   expect(played([down(...deliver(1))]).filter.isWaiting).toBe(false)
   const { calls } = played([down(...deliver(1)), up(closing(3, 200)), down(methodFrame(3, 'channel.close-ok'))])
   expect(calls).toEqual(['channel.close', 'DELIVER jobs → given-up'])
+})
+
+it('an exclusive queue is a risk only while its connection lasts', () => {
+  const service = {}
+  const declared = asked(3, 'queue.declare', [ZERO, shortText('jobs'), bits(4), NO_TABLE], texts('jobs'))
+  const owner = play([amqp], [...OPENING.turns, ...declared], { service })
+  const risks = () => play([amqp], [...OPENING.turns, up(...publish(2))], { service }).records.at(-1)!.message!.risks
+  expect(risks()).toEqual(['no-confirms', 'transient-message', 'transient-queue'])
+  owner.filter.cut()
+  expect(risks()).toEqual(['no-confirms'])
+})
+
+it('a delivery that crosses the cancel of its consumer keeps its queue', () => {
+  const turns = [up(methodFrame(3, 'basic.cancel', shortText('auto'), bits(1))), down(...deliver(1, 'auto'))]
+  expect(played(turns).calls).toEqual(['basic.cancel → sent', 'DELIVER jobs → sent'])
 })
 
 it.each([

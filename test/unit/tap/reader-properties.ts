@@ -52,13 +52,15 @@ interface Playing {
   isKept?: boolean
   /** is in force until it has answered a call */
   fault?: Omit<HookSetting, 'seed'>
+  /** is the same for connections to one replica */
+  service?: object
 }
 
 /** Passes a conversation through the filters of one connection. */
 export function play(
   expected: readonly Protocol[] | Expected,
   turns: Iterable<Turn>,
-  { sizes = [Infinity], isHolding = false, isKept = true, fault }: Playing = {},
+  { sizes = [Infinity], isHolding = false, isKept = true, fault, service }: Playing = {},
 ) {
   const passed = { caller: [] as Buffer[], service: [] as Buffer[] }
   const calls: string[] = []
@@ -85,6 +87,7 @@ export function play(
       },
       mayHit: (before) => isHolding || hooks.has(before),
       hooks,
+      service,
       unread: (reason) => unread.add(reason),
     },
   )

@@ -29,6 +29,7 @@ export const amqp: TwoWayProtocol<AmqpRequest> = {
         return session.isRenumbering
       },
       forget: () => session.channels.clear(),
+      closed: () => session.topology.release(session),
       failure: (request, error) => ('broker' in error ? failureOf(session, request, error.broker) : null),
       acknowledgement: ({ channel, tag }, isRequeued) =>
         isRequeued ? settling(channel, 'basic.reject', tag!, 1) : settling(channel, 'basic.ack', tag!),

@@ -15,6 +15,8 @@ export class BrokerSender extends Sender {
       case 'basic.ack':
       case 'basic.nack':
         return this.confirm(method, channel, fields)
+      case 'basic.cancel':
+        return channel.cancel(fields.text())
       case 'basic.return':
         return this.return(channel, fields)
       case 'basic.get-ok':
@@ -65,9 +67,8 @@ export class BrokerSender extends Sender {
     const name = nameOf('PUBLISH', exchange, key)
     this.expectContent(channel, null, ({ hash }) => {
       const isIt = (one: AmqpRequest): boolean => one.name === name && one.message?.hash === hash && !one.returned
-      const publish = [...channel.unconfirmed.values()].find(isIt)
-      if (publish) publish.returned = { error }
-      else this.session.listener.complained(nameOf('basic.return', exchange, key), error, channel.number)
+      for (const publish of channel.unconfirmed.values()) if (isIt(publish)) return void (publish.returned = { error })
+      this.session.listener.complained(nameOf('basic.return', exchange, key), error, channel.number)
     })
   }
 

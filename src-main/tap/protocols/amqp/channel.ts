@@ -22,6 +22,9 @@ export interface Consumer {
   isAutoAck: boolean
 }
 
+/** Deliveries may still be on their way after a cancel that asks for no reply, so the latest consumers are kept. */
+const CANCELED_MAX = 100
+
 export class Channel {
   mode: 'plain' | 'confirms' | 'transactions' = 'plain'
   /** the methods that wait for their replies, oldest first */
@@ -31,6 +34,8 @@ export class Channel {
   readonly unacknowledged = new Map<number, AmqpRequest>()
   /** by consumer tag */
   readonly consumers = new Map<string, Consumer>()
+  /** the tags of those that are canceled, oldest first */
+  private readonly canceled = new Set<string>()
   readonly transactions = new Transactions()
   /** the client's publishes since it asked for confirms, and those of them that a fault has kept from the broker */
   published = 0
@@ -41,6 +46,16 @@ export class Channel {
   lastQueue = ''
 
   constructor(readonly number: number) {}
+
+  consume(tag: string, consumer: Consumer): void {
+    this.consumers.set(tag, consumer)
+    this.canceled.delete(tag)
+  }
+
+  cancel(tag: string): void {
+    const [oldest] = this.canceled.add(tag)
+    if (this.canceled.size > CANCELED_MAX) for (const known of [this.canceled, this.consumers]) known.delete(oldest!)
+  }
 
   /** Takes out the calls of the client that wait, and returns them. */
   takeWaiting(): AmqpRequest[] {

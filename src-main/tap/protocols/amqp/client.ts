@@ -47,7 +47,7 @@ export class ClientSender extends Sender {
       case 'connection.close-ok':
         return session.forget(channel, 'cut')
       default: {
-        const declaration = declarationOf(method, channel, fields, session.topology)
+        const declaration = declarationOf(method, channel, fields, session)
         if (declaration) this.ask(channel, { method, ...declaration })
       }
     }

@@ -3,17 +3,14 @@ import type { AmqpRequest, Channel } from './channel'
 import { entryOf, type Fields } from './frames'
 import type { Method } from './methods'
 import { nameOf } from './names'
-import type { Binding, Topology } from './topology'
+import type { Session } from './session'
+import type { Binding, Queue } from './topology'
 
 type Declaration = Partial<Pick<AmqpRequest, 'name' | 'kind' | 'isChanging' | 'isOneWay' | 'granted'>>
 
 /** Returns what is special about the call of a method; null = the method is no call. */
-export function declarationOf(
-  method: Method,
-  channel: Channel,
-  fields: Fields,
-  topology: Topology,
-): Declaration | null {
+export function declarationOf(method: Method, channel: Channel, fields: Fields, session: Session): Declaration | null {
+  const { topology } = session
   const firstName = (): string => (fields.short(), fields.text())
   const queueName = (): string => firstName() || channel.lastQueue
   /** Returns the flags of the next octet, lowest first. The last one that a method has is mostly `no-wait`. */
@@ -33,7 +30,8 @@ export function declarationOf(
       const [isPassive, isDurable, isExclusive, , noWait] = flags()
       // The value is a long string: its type, four bytes for its length, and its text.
       const type = entryOf(fields.table(), 'x-queue-type')?.toString('latin1', 5, 11)
-      const queue = { isDurable: isDurable! && !isExclusive, storesAll: type === 'quorum' || type === 'stream' }
+      const queue: Queue = { isDurable: isDurable! && !isExclusive, storesAll: type === 'quorum' || type === 'stream' }
+      if (isExclusive) queue.owner = session
       channel.lastQueue = name || channel.lastQueue
       return call(name, noWait, (reply) => {
         if (name === '' && reply) channel.lastQueue = reply.text()
@@ -67,14 +65,11 @@ export function declarationOf(
     case 'basic.consume': {
       const [queue, tag] = [queueName(), fields.text()]
       const [, isAutoAck, , noWait] = flags()
-      return call(queue, noWait, (reply) =>
-        channel.consumers.set(reply?.text() ?? tag, { queue, isAutoAck: isAutoAck! }),
-      )
+      return call(queue, noWait, (reply) => channel.consume(reply?.text() ?? tag, { queue, isAutoAck: isAutoAck! }))
     }
     case 'basic.cancel': {
       const tag = fields.text()
-      // Without a reply, nothing shows when the last delivery has come.
-      return call('', flags()[0], (reply) => reply && channel.consumers.delete(tag))
+      return call('', flags()[0], () => channel.cancel(tag))
     }
     case 'confirm.select':
       channel.mode = 'confirms'

@@ -8,6 +8,8 @@ export interface Queue {
   isDurable: boolean
   /** It writes every message to disk, as a quorum queue and a stream do. */
   storesAll: boolean
+  /** of an exclusive queue: the connection with which it ends */
+  owner?: object
 }
 
 export interface Binding {
@@ -48,6 +50,11 @@ export class Topology {
     else for (const known of [this.types, this.bindings]) known.delete(name)
     for (const bindings of this.bindings.values())
       for (const [id, binding] of bindings) if (binding.to === what && binding.name === name) bindings.delete(id)
+  }
+
+  /** Forgets the exclusive queues of a connection that has ended. */
+  release(owner: object): void {
+    for (const [name, queue] of this.queues) if (queue.owner === owner) this.delete('queue', name)
   }
 
   bind(exchange: string, binding: Binding): void {
