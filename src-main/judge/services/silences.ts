@@ -53,7 +53,7 @@ function stoppedCalling(link: SeenLink, all: readonly Silence[], context: Servic
   const calls = context.calls.get(link.link)
   return all
     .filter((silence) => hadWork(link.caller, silence, context) && !hasUnreadCalls(link, silence))
-    .filter(({ toMs }) => !link.pushedMs.includes(toMs)) // a consumer that gets nothing for a time has not stopped
+    .filter((silence) => !gotNothing(link, silence, context))
     .map((silence) => {
       const waiting = calls ? openAt(calls, (silence.fromMs + silence.toMs) / 2) : 0
       const againMs = endOf(silence, context)
@@ -70,6 +70,14 @@ function stoppedCalling(link: SeenLink, all: readonly Silence[], context: Servic
         ...(countIn(link.background.callsMs, silence) > 0 && { background: true }),
       }
     })
+}
+
+/** Whether a consumer was silent only because no message came: the next one ended its silence, or none was published. */
+function gotNothing(link: SeenLink, silence: Silence, { links }: ServicesContext): boolean {
+  if (link.pushedMs.includes(silence.toMs)) return true
+  if (link.pushedMs.length === 0 || link.changesMs.length > 0) return false
+  const publishers = links.filter((one) => endsOf(one.link)[1] === endsOf(link.link)[1] && one.changesMs.length > 0)
+  return publishers.length > 0 && publishers.every(({ deliveredMs }) => countIn(deliveredMs, silence) < WORK_MIN)
 }
 
 function keptSending(link: SeenLink, all: readonly Silence[], context: ServicesContext): ServiceFact[] {

@@ -7,7 +7,7 @@ import { type Call, callAt, isInFault, judgeShop, service } from './shop'
 
 const call = (request: string, more: Call): Call =>
   ({ link: 'web->broker', protocol: 'amqp', request, status: undefined, tookMs: 0.5, ...more }) as Call
-const publish = (more: Call = {}): Call => call('PUBLISH jobs', { kind: 'write', ...more })
+const publish = (more: Call = {}): Call => call('PUBLISH jobs', { kind: 'write', isChanging: true, ...more })
 const delivery = (more: Call = {}): Call => call('DELIVER jobs', { kind: 'delivery', isPushed: true, ...more })
 
 /** Judges a shop that makes these calls for each order under the fault. */
@@ -71,4 +71,23 @@ it.each([
   })
   const facts = report.service_facts?.flatMap(({ facts }) => facts) ?? []
   expect(facts.filter(({ kind }) => kind === 'stopped-calling')).toHaveLength(count)
+})
+
+it.each([
+  ['go on', ['worker']],
+  ['end too', ['web']],
+])('if deliveries end for good and the publishes %s, %j has stopped calling', (publishes, stopped) => {
+  let hasBegun = false
+  const { report } = judgeShop({
+    services: [service('web', ['broker']), service('worker', ['broker']), service('broker', [], 'amqp')],
+    fault: { node: 'web' },
+    course(op, ms) {
+      if (op !== 'order') return undefined
+      hasBegun ||= isInFault(ms)
+      if (!hasBegun) return { calls: [publish(), delivery({ link: 'worker->broker' })] }
+      return { calls: publishes === 'go on' ? [publish()] : [] }
+    },
+  })
+  const facts = report.service_facts?.flatMap(({ facts }) => facts) ?? []
+  expect(facts.filter(({ kind }) => kind === 'stopped-calling').map(({ service }) => service)).toEqual(stopped)
 })
