@@ -1,7 +1,7 @@
 /** The experiments in which a dependency runs, but its answers or its connections are bad. */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/yaml/units'
-import { statusName, traitsOf } from '@shared/protocols/protocols'
+import { type BrokerError, type DatabaseError, statusName, traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { duringFault } from '../judged'
 import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'
@@ -126,6 +126,12 @@ const prolonged: Choice = (subject, seen) => {
   })
 }
 
+const NAMES_OF_ERRORS: Partial<Record<DatabaseError | BrokerError, typeof say.deadlocks>> = {
+  nack: say.refusesMessages,
+  shutdown: say.loading,
+  timeout: say.reportsTimeouts,
+}
+
 /**
  * The connection stays open, unlike under the other faults on a database. So it can return to its pool inside an aborted
  * transaction, or never return.
@@ -136,9 +142,7 @@ const refusedStatements: Choice = (subject, seen) => {
   const { errorFault, transientError: error } = traitsOf(seen.control ? read[0] : service.speaks)
   if (error === null) return null
   const after = [`${service.name}-failing`]
-  const name = (error === 'nack' ? say.refusesMessages : error === 'shutdown' ? say.loading : say.deadlocks)(
-    service.name,
-  )
+  const name = (NAMES_OF_ERRORS[error] ?? say.deadlocks)(service.name)
   return beyond(firstRuns(after, seen) ?? [], {
     ...on(subject, 'errors', { fault: errorFault, error }, after),
     name,

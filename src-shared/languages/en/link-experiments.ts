@@ -15,6 +15,7 @@ export const linkExperiments = {
     garbled: (service: string) => `${service} answers 200 with an error in the body`,
     prolonged: (service: string, ms: number, status = '503') => `${service} answers ${status} for ${duration(ms)}`,
     deadlocks: (service: string) => `${service} reports deadlocks`,
+    reportsTimeouts: (service: string) => `${service} reports timeouts`,
     refusesMessages: (service: string) => `${service} refuses messages`,
     loading: (service: string) => `${service} answers LOADING`,
     justInTime: (service: string, ms: number | null) => `${service} answers just before the timeout${later(ms)}`,

@@ -16,6 +16,7 @@ export const linkExperiments: typeof en.linkExperiments = {
     garbled: (service) => `${service} 返回 200，响应体却是错误消息`,
     prolonged: (service, ms, status = '503') => `${service} 持续 ${duration(ms)} 返回 ${status}`,
     deadlocks: (service) => `${service} 报死锁`,
+    reportsTimeouts: (service) => `${service} 报超时`,
     refusesMessages: (service) => `${service} 拒绝消息`,
     loading: (service) => `${service} 返回 LOADING`,
     justInTime: (service, ms) => `${service} 在即将超时前才响应${later(ms)}`,
