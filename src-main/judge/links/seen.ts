@@ -157,7 +157,6 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
   })
 }
 
-/** Of a call without an answer, the lab knows only that it has passed it on. */
 /**
  * Returns a test for the streams on which nothing may ever come. Such a stream looks like any call, so its method counts
  * as a subscription if one of its calls had no deadline, began before the load, and stayed open during it.
@@ -173,6 +172,7 @@ export function subscriptionTest({ calls }: TimedRun): (call: TimedCall) => bool
   return (call) => call.kind === 'opaque' && call.fault === undefined && names.has(nameOf(call))
 }
 
+/** Of a call without an answer, the lab knows only that it has passed it on. */
 function wasDelivered(call: TimedCall): boolean {
   if (call.ending === 'sent') return !call.isWithheld
   const answer = serviceAnswerOf(call)
