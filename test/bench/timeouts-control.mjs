@@ -41,11 +41,14 @@ async function control(name, system) {
     results.push(result)
     return calls.flatMap((truth) => {
       const request = truth.request ?? link.split('->').findLast((service) => service in system.requests)
+      // The twins' deadlines follow from their own code.
       if (request === undefined) return []
       return truth.is_optional || truth.no_wait ? [] : { system, truth, result, request, link: system.links.get(link) }
     })
   })
-  const groups = [...Map.groupBy(jobs, ({ request }) => request).values()]
+  // All requests to a publisher share its connection to the broker.
+  const hasBroker = jobs.some(({ link }) => link.protocol === 'amqp')
+  const groups = [...Map.groupBy(jobs, ({ request }) => (hasBroker ? system.requests[request].to : request)).values()]
   await Promise.all(groups.map((group) => group.reduce((last, job) => last.then(() => tryCall(job)), sleep(0))))
   // The control measures times and attempts. The other facts of the truth follow from the services' own code.
   const figures = compareFigures(name, results, { longestMs, lateMs: 30 }).filter(

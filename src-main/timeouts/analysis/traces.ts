@@ -89,7 +89,7 @@ export function traceRound(
     markMixed([...new Set([...working, ...(owner ? [owner] : [])])], call)
   }
   const closed = traces.map(({ received: _received, consumed: _consumed, ...trace }) => trace)
-  return { traces: closed.map((trace) => clipped(dated(withRefusal(trace)))), unowned }
+  return { traces: closed.map((trace) => withRefusal(clipped(dated(trace)))), unowned }
 }
 
 function emptyTrace(sending: Sending, tookMs: number): OpenTrace {
@@ -198,8 +198,7 @@ function withRefusal(trace: Trace): Trace {
   if (sending.question?.kind !== 'refused') return trace
   const { link, call, outer, sinceOuterMs = 0, usualMs, outerMs } = sending.question.target
   const parent = outer[0] ? calls.find((one) => keyOf(one) === keyOf(outer[0]!)) : root
-  const hasPassed = calls.some((one) => one.link === link && one.ending === 'answered' && one.atMs < trace.untilMs)
-  if (!parent || hasPassed) return trace
+  if (!parent || calls.some((one) => one.link === link && one.ending === 'answered')) return trace
   const workMs = sending.answer?.outcome === 'ok' ? outerMs - usualMs : sinceOuterMs
   const ending = parent.ending === 'answered' ? 'given-up' : parent.ending === 'open' ? 'open' : 'cut'
   const tookMs = Math.max(1, parent.tookMs - workMs)

@@ -75,11 +75,13 @@ function connect(name, options) {
 function listen(methods) {
   const server = new grpc.Server()
   for (const [method, work] of methods) {
-    const handle = (call, done) =>
-      work(call).then(
-        () => done(null, ITEM),
-        () => done({ code: grpc.status.INTERNAL }),
+    const handle = async (call, answer) => {
+      const hasWorked = await work(call).then(
+        () => true,
+        () => false,
       )
+      answer(hasWorked ? null : { code: grpc.status.INTERNAL }, ITEM)
+    }
     server.register(`/shop.Items/${method}`, handle, same, same, 'unary')
   }
   server.bindAsync(`127.0.0.1:${process.env.PORT}`, grpc.ServerCredentials.createInsecure(), () => undefined)

@@ -76,7 +76,7 @@ export interface Tolerance {
   longestMs: number
   /** how much later than the truth a time may be; 5 % are always allowed, in both directions */
   lateMs: number
-  /** how much earlier a wait for a connection may be. It is not tapped, but looked up from time to time */
+  /** how much earlier a wait for a connection may be. It is not tapped, but looked up from time to time, or inferred */
   earlyConnectMs?: number
 }
 
@@ -164,7 +164,7 @@ function compareWaits(truth: TrueCall, call: CallTimeouts | undefined, tolerance
         waitOf(truth, kind)!,
         call?.waits[kind],
         tolerance,
-        kind === 'connect' ? tolerance.earlyConnectMs : 0,
+        kind === 'connect' || kind === 'refused' ? tolerance.earlyConnectMs : 0,
       ),
     ]),
   )

@@ -298,24 +298,24 @@ mongodb:
     - call: find
       waits: { connect: 30000, answer: none, refused: 30000 }
       retries: &once { reset: [&monitor [0, 600]] }
-    - &insert { call: insert, waits: { answer: none }, retries: *once }
+    - &insert { call: insert, request: node_default_write, waits: { answer: none }, retries: *once }
   python_default->db:
     - { call: find, waits: { connect: 20000, answer: none, refused: 30000 }, retries: *once }
-    - *insert
+    - { <<: *insert, request: python_default_write }
   java_default->db:
     - { call: find, waits: { connect: 10000, answer: none, refused: 30000 }, retries: *once }
-    - *insert
-  node_set->db: &separate
+    - { <<: *insert, request: java_default_write }
+  node_set->db:
     - &read
       call: find
       waits: { connect: 1100, answer: 700, stall: 700, refused: 1800 }
       retries: { reset: [*monitor], silence: [*monitor] }
-    - &write { call: insert, waits: { answer: 700 } }
+    - &write { call: insert, request: node_set_write, waits: { answer: 700 } }
   # PyMongo looks at the time every 500 ms while it selects a server (topology.py).
   python_set->db:
     - { <<: *read, waits: { connect: 1100, answer: 700, stall: 700, refused: [1800, 2300] } }
-    - *write
-  java_set->db: *separate
+    - { <<: *write, request: python_set_write }
+  java_set->db: [*read, { <<: *write, request: java_set_write }]
   # timeoutMS limits the whole operation, with server selection and connecting.
   python_whole->db: { waits: { connect: 900, answer: 900, stall: 900, refused: [900, 1400] } }
   # This version of Node's driver ignores timeoutMS (lib/connection_string.js).

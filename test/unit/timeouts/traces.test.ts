@@ -44,5 +44,6 @@ it('the wait for a service that is down ends with the answer of its caller, less
   }
   expect(waitWith({})).toMatchObject({ ms: 1_000, seen: 'answered' })
   expect(waitWith({ answer: { outcome: 'fail', tookMs: 1_300 } })).toMatchObject({ ms: 1_200 })
+  expect(waitWith({ answer: { outcome: 'ok', tookMs: 4_600 }, endMs: 4_200 })).toMatchObject({ ms: null })
   expect(waitWith({ answer: undefined })).toEqual({ ms: null, watched_ms: 4_000, seen: 'still-waiting' })
 })

@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/amqp.yaml --longest 4s

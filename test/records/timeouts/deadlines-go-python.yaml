@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/deadlines-go-python.yaml --longest 4s

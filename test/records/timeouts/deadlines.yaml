@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/deadlines.yaml --longest 4s

@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/grpc.yaml --longest 4s

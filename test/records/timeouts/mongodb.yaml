@@ -1,0 +1,1 @@
+command: timeouts test/services/timeouts/mongodb.yaml --longest 4s
