@@ -166,7 +166,6 @@ export class Described implements System<WatchedNode> {
    */
   async open(signal: AbortSignal): Promise<void> {
     const { lab, mesh, settings } = this.cluster
-    this.madeFiles = await certificateFilesOf(this.configured.description)
     const layout = this.layout()
     this.contexts = contextsOf(this.configured, settings.services, layout)
     this.startOrder = startOrderOf(this.contexts, (context) =>
@@ -175,6 +174,8 @@ export class Described implements System<WatchedNode> {
         : runCommandStep(context, lab, this.nodeProcesses),
     )
     this.opened = new Clients(this.cluster, wholeContext(this.configured, this.contexts), this.loads)
+    // The relay starts meanwhile and reads the contexts at once, so nothing may be awaited before they are set.
+    this.madeFiles = await certificateFilesOf(this.configured.description)
     await this.httpsProxy.start(this.configured.description, this.contexts)
     await this.containers?.open(this.contexts, signal)
     if (this.serviceLinks) this.data = new SystemData(this.cluster, this.configured, this.contexts, this.containers)
