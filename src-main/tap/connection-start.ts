@@ -37,7 +37,6 @@ const SIGNATURES: Record<UnreadProtocol, (start: Start) => boolean> = {
     const isWhole = size + 4 <= caller.length && idBytes + 10 <= size
     return isWhole && /^.{4}\0[\0-\x7f]\0[\0-\x1f]/s.test(caller) && /^[ -~]+$/.test(caller.slice(14, 14 + idBytes))
   },
-  'amqp-1.0': ({ caller }) => /^AMQP[\0\x02\x03]\x01\0\0/.test(caller),
   nats: ({ service }) => /^INFO \{.*"server_id"/.test(service),
   mqtt: ({ caller }) => /^\x10.{1,4}\0(?:\x04MQTT|\x06MQIsdp)/s.test(caller),
   // `get` is also an inline command of Redis, so only its answer tells. The binary protocol begins with a magic byte

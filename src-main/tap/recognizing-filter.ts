@@ -14,7 +14,7 @@ import { Exchanges } from './exchanges'
 import { ByteFilter, type Filter, type FilterOutput, type FilteredCall, type WaitingCall } from './filter'
 import { JoinedOutput } from './joined-output'
 import { MultiplexedFilter } from './multiplexed-filter'
-import type { Expected } from './protocols'
+import { declaredIn, type Expected } from './protocols'
 import type { MultiplexedProtocol } from './protocols/multiplexed'
 import type { Protocol } from './protocols/protocol'
 import { type AnyProtocol, isTwoWay } from './protocols/two-way'
@@ -151,8 +151,7 @@ export class RecognizingFilter implements Filter {
   }
 
   private reportUnread(reason: UnreadReason): void {
-    const { protocols } = this.expected
-    const expected = this.protocol ?? (protocols.length === 1 ? protocols[0] : undefined)
+    const expected = this.protocol ?? declaredIn(this.expected)
     this.context.unread(reason, this.first.nameOf(reason, expected && 'name' in expected ? expected.name : undefined))
   }
 

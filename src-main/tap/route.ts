@@ -22,7 +22,7 @@ import {
   type Way,
 } from './messages'
 import { answerProbes } from './probe-responder'
-import { expectedOf } from './protocols'
+import { declaredIn, expectedOf } from './protocols'
 import { http1 } from './protocols/http1'
 import { RecognizingFilter } from './recognizing-filter'
 import type { WatchedPort } from './target'
@@ -199,7 +199,7 @@ export class Route implements RouteState {
       },
     }
     const expected = speaks === 'routed' ? { ...expectedOf(null), hasFirstLine: true } : expectedOf(speaks)
-    const protocol = expected.protocols.length === 1 ? expected.protocols[0] : undefined
+    const protocol = declaredIn(expected)
     const connection: TappedConnection = this.open(
       caller,
       {

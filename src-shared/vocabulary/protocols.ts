@@ -1,7 +1,6 @@
 /** What the tap can name by the first bytes of a connection, but can't read. */
 export const UNREAD_PROTOCOLS = [
   'kafka',
-  'amqp-1.0',
   'nats',
   'mqtt',
   'memcached',

@@ -11,6 +11,7 @@ const PACKAGES = [
   'undici@8.14.1',
   'opossum@10.0.0',
   '@grpc/grpc-js@1.14.7',
+  'rhea@3.0.5',
   'mongodb3@npm:mongodb@3.7.4',
 ]
 const WHEELS = [
@@ -25,7 +26,7 @@ const JARS = [
   'org.mongodb:mongodb-driver-sync:5.15.0',
   'com.zaxxer:HikariCP:6.3.0',
 ]
-const GO_FILES = ['go.mod', 'go.sum', 'drivers.go', 'amqp.go', 'grpc.go']
+const GO_FILES = ['go.mod', 'go.sum', 'drivers.go', 'amqp.go', 'amqp1.go', 'grpc.go']
 
 /** @typedef {'node' | 'python' | 'java' | 'go'} Language */
 

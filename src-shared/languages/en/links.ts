@@ -87,7 +87,8 @@ export const links = {
   brokerError: {
     help: 'makes a message broker refuse publishes, block its publishers, or close connections',
     everyday: ['a queue is full', 'the broker has a memory alarm', 'the broker shuts down'],
-    caution: 'Only for AMQP 0-9-1 without TLS. A publisher without confirms never learns of a nack',
+    caution:
+      'Only for AMQP without TLS, and in AMQP 1.0 only shutdown. A publisher without confirms never learns of a nack',
     error: 'nack refuses a publish, blocked holds the connection until the fault ends, and shutdown closes it with 320',
     evidence: (link: string, hit: number, matched: number, error: string) =>
       `${link}: ${hit} of ${plural(matched, 'call')} met the broker error “${error}”`,
@@ -96,7 +97,7 @@ export const links = {
   redelivery: {
     help: 'makes the broker deliver a message again that its consumer has acknowledged',
     everyday: ['a message is delivered twice', 'an acknowledgement does not reach the broker'],
-    caution: 'Each message comes once more. Only for AMQP 0-9-1 without TLS, and not with automatic acknowledgement',
+    caution: 'Each message comes once more. Only for AMQP without TLS, and not with automatic acknowledgement',
     evidence: (link: string, hit: number, matched: number) =>
       `${link}: ${hit} of ${plural(matched, 'acknowledged message')} went back to the queue`,
     sizeName: 'messages requeued',

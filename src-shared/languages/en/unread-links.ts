@@ -4,7 +4,6 @@ import { listed } from './grammar'
 
 const PROTOCOLS = {
   kafka: 'Kafka’s protocol',
-  'amqp-1.0': 'AMQP 1.0',
   nats: 'the protocol of NATS',
   mqtt: 'MQTT',
   memcached: 'memcached’s protocol',

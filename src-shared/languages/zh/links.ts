@@ -72,7 +72,7 @@ export const links: typeof en.links = {
   brokerError: {
     help: '让消息代理拒绝发布、阻塞发布者或关闭连接',
     everyday: ['队列已满', '消息代理触发内存告警', '消息代理关闭'],
-    caution: '仅适用于不使用 TLS 的 AMQP 0-9-1。未启用发布确认的发布者无法得知消息被拒绝',
+    caution: '仅适用于不使用 TLS 的 AMQP，AMQP 1.0 只支持 shutdown。未启用发布确认的发布者无法得知消息被拒绝',
     error: 'nack 拒绝发布，blocked 阻塞连接直到故障结束，shutdown 以 320 关闭连接',
     evidence: (link, hit, matched, error) => `${link}：${matched} 次调用中有 ${hit} 次遇到消息代理错误“${error}”`,
     sizeName: '遇到该错误的调用',
@@ -80,7 +80,7 @@ export const links: typeof en.links = {
   redelivery: {
     help: '让消息代理再次投递消费者已确认的消息',
     everyday: ['同一条消息被投递两次', '确认没有到达消息代理'],
-    caution: '每条消息只多投递一次。仅适用于不使用 TLS 的 AMQP 0-9-1，不适用于自动确认',
+    caution: '每条消息只多投递一次。仅适用于不使用 TLS 的 AMQP，不适用于自动确认',
     evidence: (link, hit, matched) => `${link}：${matched} 条已确认的消息中有 ${hit} 条重新入队`,
     sizeName: '重新入队的消息',
   },

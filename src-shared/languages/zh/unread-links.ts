@@ -4,7 +4,6 @@ import { listed } from './grammar'
 
 const PROTOCOLS = {
   kafka: 'Kafka 协议',
-  'amqp-1.0': 'AMQP 1.0 协议',
   nats: 'NATS 协议',
   mqtt: 'MQTT 协议',
   memcached: 'memcached 协议',

@@ -6,11 +6,15 @@
  * - `declare QUEUE`; `publish EXCHANGE KEY BODY` may result in `nack` or `returned`; `commit`, `rollback`, `close`.
  * - `consume QUEUE ack|auto`; `next` and `get QUEUE` result in a body, with `again` if it is redelivered.
  * - `ack [multiple]` and `nack [requeue]` are for the latest message. `notices` lists `blocked` and `unblocked`.
+ *
+ * The orders for AMQP 1.0 begin with `amqp1`. It has `connect`, `consume`, `next` and `close` too.
+ * `publish ADDRESS BODY` results in its outcome, and `settle accept|release|reject` is for the latest message.
  */
+import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import amqplib from 'amqplib'
 import { describe, expect, it, onTestFinished, type TestContext, vi } from 'vitest'
-import { addressOf, caller, waited } from '../../unit/tap/tapped'
+import { addressOf, waited } from '../../unit/tap/tapped'
 import { freePorts } from '../../../src-main/lab/processes/ports'
 import { driversFolder } from '../../runner/drivers.mjs'
 import { until } from '../../until'
@@ -28,6 +32,10 @@ const portOf = server('rabbitmq')
 const programOf = programs({
   node: [process.execPath, sourceOf('amqp_peer.mjs')],
   python: ['env', `PYTHONPATH=${libsOf('python')}`, 'python3', sourceOf('amqp_peer.py')],
+  go: [join(driversFolder('go'), 'bin', 'drivers')],
+})
+const amqp1ProgramOf = programs({
+  node: [process.execPath, sourceOf('amqp1_peer.mjs'), libsOf('node')],
   go: [join(driversFolder('go'), 'bin', 'drivers')],
 })
 const HOUSEKEEPING = /^[a-z]+\.[a-z]+(?: \S+)?$/
@@ -386,15 +394,107 @@ it('an armed fault reports its hit while it holds a delivery or an acknowledgeme
   ])
 })
 
-it('AMQP 1.0 passes unread on a link that speaks amqp', async (context) => {
-  const { tap, direct } = await prepared(context)
-  const offers = async (port: number): Promise<string> => {
-    const { socket, seen, reads } = await caller(port)
-    socket.write('AMQP\x03\x01\0\0', 'latin1')
-    await reads(/PLAIN/)
-    return seen.text.slice(0, 8)
+describe.for([
+  { name: 'rhea', language: 'node' },
+  { name: 'go-amqp', language: 'go' },
+] as const)('AMQP 1.0 with $name', ({ language }) => {
+  const JOBS = '/queues/jobs'
+
+  async function connected(context: TestContext, mode = 'confirms') {
+    context.skip(!existsSync(driversFolder(language)), `the set-up has no drivers for ${language}`)
+    const program = amqp1ProgramOf(language, context)
+    const all = await prepared(context)
+    const order = async (...fields: (string | number)[]) => (await program('amqp1', ...fields)).replace(/^ok ?/, '')
+    const connect = async (port = all.tap.port) => expect(await order('connect', port, mode)).toBe('')
+    await connect()
+    const messages = async () => (await all.tap.order({ type: 'waiting' }), all.tap.calls.filter((one) => one.message))
+    return { ...all, order, connect, messages, publish: (body: string) => order('publish', JOBS, body) }
   }
-  expect(await offers(tap.port)).toBe(await offers(direct))
-  expect(await tap.taken()).toEqual([])
-  expect(tap.unread()).toBeGreaterThan(0)
+
+  it('gives the same results as directly, and a message keeps its hash', async (context) => {
+    const { tap, direct, order, connect, publish, messages } = await connected(context)
+    const large = 'secret'.repeat(50_000)
+    const tour = async () => [
+      ...[await publish(large), await order('consume', 'jobs', 'ack'), await order('next')],
+      ...[await order('settle', 'release'), await order('next'), await order('settle', 'reject')],
+      ...[await publish('b'), await order('next'), await order('settle', 'accept')],
+      ...[await order('publish', '/exchanges/amq.topic/order.17.paid', 'secret'), await order('close')],
+    ]
+    const results = await tour()
+    expect(results.filter(Boolean)).toEqual(['accepted', large, `${large} again`, 'accepted', 'b', 'released'])
+    const facts = (await messages()).map(({ message }) => message!)
+    const [a, b] = new Set(facts.map(({ hash }) => hash))
+    expect(facts.slice(0, 5)).toEqual([
+      { hash: a },
+      { hash: a },
+      { hash: a, isRedelivered: true },
+      { hash: b },
+      { hash: b },
+    ])
+    expect(JSON.stringify(tap.calls)).not.toContain('secret')
+    expect((await tap.taken()).filter((call) => !call.startsWith('link.attach'))).toEqual([
+      ...['session.begin', 'PUBLISH jobs', 'DELIVER jobs: REQUEUED', 'DELIVER jobs: REJECTED'],
+      ...['PUBLISH jobs', 'DELIVER jobs', 'PUBLISH amq.topic order.*.paid: NO_ROUTE', 'connection.close'],
+    ])
+    expect(tap.unread()).toBe(0)
+    await connect(direct)
+    expect(await tour()).toEqual(results)
+  })
+
+  it('a failed login and a refused link are recorded', async (context) => {
+    const { tap, order } = await connected(context)
+    expect(await order('publish', '/queues/missing', 'a')).toMatch(/^closed/)
+    expect(await order('connect', tap.port, 'plain', 'wrong')).toMatch(/^closed/)
+    expect(await tap.taken()).toEqual(
+      expect.arrayContaining(['link.attach missing: NOT_FOUND', 'LOGIN: ACCESS_REFUSED']),
+    )
+  })
+
+  it('a pre-settled message has its risks, and the same hash for a consumer of 0-9-1', async (context) => {
+    const { tap, order, publish, messages } = await connected(context, 'plain')
+    const other = await (await connection(tap.port)).createChannel()
+    await publish('a')
+    await until('the message', () => other.get('jobs', { noAck: true }))
+    other.sendToQueue('jobs', Buffer.from('a'))
+    expect([await order('consume', JOBS, 'auto'), await order('next')]).toEqual(['', 'a'])
+    const calls = await messages()
+    expect(calls.map(({ request, ending, message }) => `${request} ${ending} ${message!.risks}`)).toEqual(
+      [0, 1].flatMap(() => ['PUBLISH jobs sent no-confirms', 'DELIVER jobs sent auto-ack']),
+    )
+    expect(new Set(calls.map(({ message }) => message!.hash)).size).toBe(1)
+  })
+
+  it('a publish whose outcome is lost is in the queue, and one that is lost or meets a shutdown is not', async (context) => {
+    const { tap, publish, connect, queued } = await connected(context)
+    for (const fault of ['lost-call', 'lost-answer'])
+      for (const as of ['reset', 'silence']) {
+        await tap.once(fault, { as, statement: 'PUBLISH jobs' })
+        const result = publish(fault)
+        if (as === 'silence') {
+          if (fault === 'lost-answer') expect(await queued(2)).toEqual([fault, fault])
+          await tap.endSilence()
+        }
+        expect(await result).toBe('closed')
+        await connect()
+      }
+    await tap.once('broker-error', { error: 'shutdown' })
+    expect(await publish('b'.repeat(300_000))).toBe('closed amqp:connection:forced')
+    await connect()
+    await tap.once('broker-error', { error: 'nack' })
+    expect([await publish('c'), await queued(1)]).toEqual(['accepted', ['c']])
+    expect(tap.calls.filter(({ fault }) => fault).at(-1)).toMatchObject({ error: 'CONNECTION_FORCED' })
+  })
+
+  it('after a lost delivery or a lost acceptance, and under redelivery, the message comes again', async (context) => {
+    const { tap, order, connect, fill, queued } = await connected(context)
+    for (const fault of ['lost-call', 'lost-answer', 'redelivery']) {
+      await order('consume', JOBS, 'ack')
+      await tap.once(fault, { statement: 'DELIVER jobs', ...(fault !== 'redelivery' && { as: 'reset' }) })
+      await fill('a')
+      if (fault !== 'lost-call') expect([await order('next'), await order('settle', 'accept')][0]).toBe('a')
+      expect(await order('next')).toBe(fault === 'redelivery' ? 'a again' : 'closed')
+      await connect()
+      expect(await queued(1)).toEqual(['a again'])
+    }
+  })
 })

@@ -50,6 +50,8 @@ func carryOut(verb string, fields []string) (string, error) {
 	switch verb {
 	case "amqp":
 		return carryOutAmqp(fields[0], fields[1:])
+	case "amqp1":
+		return carryOutAmqp1(fields[0], fields[1:])
 	case "grpc":
 		return carryOutGrpc(fields[0], fields[1:])
 	case "connect":

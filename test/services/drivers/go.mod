@@ -3,6 +3,7 @@ module drivers
 go 1.25.0
 
 require (
+	github.com/Azure/go-amqp v1.7.0
 	github.com/go-sql-driver/mysql v1.11.0
 	github.com/jackc/pgx/v5 v5.13.0
 	github.com/rabbitmq/amqp091-go v1.17.0

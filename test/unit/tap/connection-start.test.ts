@@ -45,7 +45,6 @@ const WEBSOCKET = [
 describe('a connection without a reader', () => {
   it.each<[string, Turn[]]>([
     ['kafka', [real('kafkajs')]],
-    ['amqp-1.0', [real('rhea-sasl')]],
     ['nats', [['toCaller', bytesOf('nats')], up('CONNECT {}\r\nPING\r\n')]],
     ['mqtt', [real('mqtt')]],
     ['memcached', [real('memcached')]],

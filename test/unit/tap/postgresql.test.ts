@@ -169,7 +169,7 @@ describe('a connection of unknown protocol', () => {
     ['TLS', [up(hello), down(hello)], ['tls']],
     ['TLS that PostgreSQL has agreed to', [up(ASK_TLS), down(text('S')), up(hello), down(hello)], ['tls']],
     ['HTTP/2', [up(text('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'))], ['other']],
-    ['AMQP 1.0', [up(text('AMQP\0\x01\0\0'))], ['other']],
+    ['TLS within AMQP 1.0', [up(text('AMQP\x02\x01\0\0'))], ['other']],
     ['Kafka', [up(hex('000000230012000300000001'))], ['other']],
     ['Kafka without a request for versions', [up(hex('000000230003000100000001'))], ['other']],
     ['lines that look like commands of Redis', [up(text('GET key\n')), down(text('value\n'))], ['other']],

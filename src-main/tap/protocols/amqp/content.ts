@@ -1,6 +1,6 @@
 /** Follows the content that comes after a publish, a delivery or a return: a header, and the frames of its body. */
-import { createHash, hash, type Hash } from 'node:crypto'
 import { check, type Fields } from './frames'
+import { MessageHash } from './message-hash'
 
 export interface Content {
   /** of its body and its ids. A broker changes none of them, unlike its headers and its routing key */
@@ -10,14 +10,12 @@ export interface Content {
   isPersistent: boolean
 }
 
-const HASH_CHARS = 12
 const PERSISTENT = 2
 
 export class ContentReader {
   /** the bytes of the body that are still to come; null = so is the header */
   private left: number | null = null
-  private readonly body: Hash = createHash('sha256')
-  private keyHash: string | undefined
+  private body!: MessageHash
   private isPersistent = false
 
   /** @param done is called with the last frame */
@@ -39,20 +37,19 @@ export class ContentReader {
     this.isPersistent = has(12) && fields.octet() === PERSISTENT
     if (has(11)) fields.octet()
     const [correlationId, _replyTo, _expiration, messageId] = [10, 9, 8, 7].map(textAt)
-    this.body.update(`${this.salt}${correlationId}\0${messageId}\0`)
-    if (messageId) this.keyHash = hash('sha256', this.salt + messageId).slice(0, HASH_CHARS)
+    this.body = new MessageHash(this.salt, correlationId, messageId)
   }
 
   add(piece: Buffer): void {
     check(this.left !== null && (this.left -= piece.length) >= 0)
-    this.body.update(piece)
+    this.body.add(piece)
   }
 
   /** Is called after each frame. Returns whether that was the last one. */
   endFrame(): boolean {
     if (this.left !== 0) return false
-    const { keyHash, isPersistent } = this
-    this.done({ hash: this.body.digest('hex').slice(0, HASH_CHARS), keyHash, isPersistent })
+    const { body, isPersistent } = this
+    this.done({ hash: body.end(), keyHash: body.keyHash, isPersistent })
     return true
   }
 }
