@@ -75,7 +75,7 @@ function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosin
     // Before its answer, a poll that will find something can't be told from the others.
     ...on('lost-call', (call) => !call.isPushed && !isPoll(call)),
     ...on('lost-answer', (call) => !call.isPushed && hasAnswer(call)),
-    ...on('refused-publish', (call) => isPublish(call) && hasAnswer(call)),
+    ...on('refused-publish', (call) => isPublish(call) && hasAnswer(call) && !call.message?.isUnrefusable),
     ...on('lost-delivery', ({ isPushed }) => isPushed),
     ...on('lost-ack', isAcknowledged),
     ...on('kill-before', (call) => firstWork.has(call)),

@@ -82,6 +82,7 @@ function factsOf({ link, call, protocol, kind, isPushed, ending, stream, message
     ...(noWait && { noWait }),
     ...(stream !== undefined && { hasStream: true }),
     ...(message && { isMessage: true }),
+    ...(message?.isUnrefusable && { isUnrefusable: true }),
   } satisfies Partial<Target>
 }
 

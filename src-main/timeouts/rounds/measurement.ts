@@ -110,7 +110,9 @@ export class Measurement {
   private async failInEachWay(first: Target): Promise<void> {
     const { bench, asking } = this
     let target = first
-    const kinds = (['reset', 'error', 'throttled'] as const).filter((kind) => faultFor(kind, target.protocol))
+    const kinds = (['reset', 'error', 'throttled'] as const).filter(
+      (kind) => faultFor(kind, target.protocol) && !(kind === 'error' && target.isUnrefusable),
+    )
     const ask = (kind: (typeof kinds)[number]): Promise<void> => {
       bench.listener.step(
         say.failing(message.timeouts.callOn(target.call && briefName(target.call), target.link), kind),

@@ -57,6 +57,8 @@ export interface MessageFacts {
   hash: string
   /** the broker says that it may have delivered it before */
   isRedelivered?: true
+  /** of a publish: no fault can make the broker refuse it */
+  isUnrefusable?: true
   /** absent = none was seen */
   risks?: MessageRisk[]
 }

@@ -102,6 +102,8 @@ export interface Target extends CallOnLink, Pick<LinkCall, 'protocol' | 'kind'> 
   hasStream?: true
   /** it publishes or delivers a message, so its answer has no body */
   isMessage?: true
+  /** no fault can answer it with an error */
+  isUnrefusable?: true
   /** nobody waits for it, as for the work of a queue */
   isLate: boolean
   /** only the first request after a start makes it */

@@ -425,10 +425,10 @@ describe.for([
     const facts = (await messages()).map(({ message }) => message!)
     const [a, b] = new Set(facts.map(({ hash }) => hash))
     expect(facts.slice(0, 5)).toEqual([
-      { hash: a },
+      { hash: a, isUnrefusable: true },
       { hash: a },
       { hash: a, isRedelivered: true },
-      { hash: b },
+      { hash: b, isUnrefusable: true },
       { hash: b },
     ])
     expect(JSON.stringify(tap.calls)).not.toContain('secret')

@@ -21,6 +21,12 @@ describe('a message', () => {
     expect(effectsOf(sent(202, [publish, deliver, insert], { orders: 1 }))).toMatchObject([{ at: 'db' }])
   })
 
+  it('is refused only if a fault can do that', () => {
+    const faultsOn = (one: typeof publish): number =>
+      new Run().learns('order', sent(202, [one])).judged().requests[0]!.not_tried
+    expect(faultsOn({ ...publish, message: { hash: 'a', isUnrefusable: true } })).toBe(faultsOn(publish) - 1)
+  })
+
   it('with a risk on the wire is no finding until a fault has lost it', () => {
     const risky = { ...publish, ending: 'sent', message: message('no-confirms') }
     const run = new Run().learns('order', sent(202, [risky, deliver]))

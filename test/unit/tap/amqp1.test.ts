@@ -150,7 +150,7 @@ it('a delivery has the hash of its publish, whatever the broker adds and whereve
       const [publish, other, delivery] = records.slice(-3)
       expect(delivery).toMatchObject({
         keyHash: publish!.keyHash!,
-        message: { ...publish!.message, isRedelivered: true },
+        message: { hash: publish!.message!.hash, isRedelivered: true },
       })
       expect(other!.message).not.toEqual(publish!.message)
     }),

@@ -84,6 +84,7 @@ export class Transfers {
     return {
       hash: sections.hash.end(),
       ...(isPushed && sections.isRedelivered && { isRedelivered: true }),
+      ...(!isPushed && { isUnrefusable: true }),
       ...(risks.length > 0 && { risks }),
     }
   }
