@@ -422,6 +422,7 @@ describe.for([
     ]
     const results = await tour()
     expect(results.filter(Boolean)).toEqual(['accepted', large, `${large} again`, 'accepted', 'b', 'released'])
+    await until('the goodbye', async () => (await messages(), tap.calls.at(-1)!.request === 'connection.close'))
     const facts = (await messages()).map(({ message }) => message!)
     const [a, b] = new Set(facts.map(({ hash }) => hash))
     expect(facts.slice(0, 5)).toEqual([
@@ -434,7 +435,7 @@ describe.for([
     expect(JSON.stringify(tap.calls)).not.toContain('secret')
     expect((await tap.taken()).filter((call) => !call.startsWith('link.attach'))).toEqual([
       ...['session.begin', 'PUBLISH jobs', 'DELIVER jobs: REQUEUED', 'DELIVER jobs: REJECTED'],
-      ...['PUBLISH jobs', 'DELIVER jobs', 'PUBLISH amq.topic order.*.paid: NO_ROUTE', 'connection.close'],
+      ...['PUBLISH jobs', 'DELIVER jobs', 'PUBLISH amq.topic order.*.paid: NO_ROUTE', 'connection.close: sent'],
     ])
     expect(tap.unread()).toBe(0)
     await connect(direct)

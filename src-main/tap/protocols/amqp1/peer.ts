@@ -117,8 +117,10 @@ export class Peer implements FrameHandler {
     const { listener } = this.connection
     const closedBy = (endpoint.closedBy ??= this.side)
     if (this.side === 'client') {
-      if (closedBy === 'client') endpoint.closing = this.ask(housekeeping(name), stream)
-      else listener.dropped(endpoint.takeWaiting(), 'cut')
+      if (closedBy === 'broker') listener.dropped(endpoint.takeWaiting(), 'cut')
+      // Some clients don't wait for the reply to their goodbye, which must not look like a timeout.
+      else if (endpoint === this.connection) this.ask({ ...housekeeping(name), isOneWay: true })
+      else endpoint.closing = this.ask(housekeeping(name), stream)
       return
     }
     const [error, waiting] = [errorOf(reason), endpoint.takeWaiting()]
