@@ -10,7 +10,6 @@ import type {
   Timeouts,
   Wait,
 } from '../../../src-shared/timeouts/timeouts.ts'
-import { traitsOf } from '../../../src-shared/protocols/protocols.ts'
 import {
   FAILURE_KINDS,
   type FailureKind,
@@ -199,7 +198,11 @@ function compareReactions(
 ): Record<string, Verdict> {
   const verdicts: Record<string, Verdict> = {}
   const absent =
-    !link || traitsOf(link.protocol).hasStatuses ? [] : link.protocol ? ['throttled'] : ['throttled', 'error']
+    !link || link.protocol === 'http' || link.protocol === 'grpc'
+      ? []
+      : link.protocol
+        ? ['throttled']
+        : ['throttled', 'error']
   for (const kind of FAILURE_KINDS.filter((kind) => !absent.includes(kind))) {
     const [retries, reaction] = [truth.retries?.[kind] ?? [], call?.after[kind]]
     if (truth.is_polled && (reaction?.attempts ?? null) === null) continue
