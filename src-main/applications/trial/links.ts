@@ -71,7 +71,7 @@ export async function checkLinks(trial: RunningTrial, callers: readonly Service[
     trial.report({ step: 'link', request: link, answer: what, warning: !isDescribed, remedy })
   for (const name of rememberProtocols(trial.options, trial.useSinceStart))
     if (!trial.options.description.compose)
-      trial.report({ step: 'link', node: name, answer: say.speaksGrpc(name), ok: true, remedy: say.writeSpeaks(name) })
+      trial.report({ step: 'links', node: name, answer: say.speaksGrpc(name), ok: true, remedy: say.writeSpeaks(name) })
   for (const step of unreadSteps(trial, links)) trial.report(step)
 }
 
@@ -85,7 +85,7 @@ function unreadSteps({ useSinceStart, system }: RunningTrial, written: readonly 
   ]
   return all.flatMap((one) => {
     const [answer, remedy] = unreadSentences([one])
-    return answer && remedy ? { step: 'link', request: one.link, answer, ok: true, remedy } : []
+    return answer && remedy ? { step: 'links', answer, ok: true, remedy } : []
   })
 }
 

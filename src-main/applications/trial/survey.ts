@@ -74,7 +74,10 @@ function mainPortOf(
   incoming: SeenLink[],
 ): number | null {
   const { written, expected } = service.composed!
-  const called = incoming.toSorted((a, b) => b.connections - a.connections).map(({ port }) => port)
+  // A gRPC client needs only one connection, so its port often ties with another one.
+  const rankOf = ({ connections, protocol }: SeenLink): number =>
+    2 * connections + Number(traitsOf(protocol).callsApplication)
+  const called = incoming.toSorted((a, b) => rankOf(b) - rankOf(a)).map(({ port }) => port)
   const settled = written.kind === 'server' ? [written.port, expected.mainPort] : []
   const likely = [...settled, page?.port, ...called, expected.mainPort, ...expected.ports, ...exposed, ...ports]
   return likely.find((port) => typeof port === 'number' && ports.includes(port)) ?? null

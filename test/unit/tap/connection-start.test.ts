@@ -1,4 +1,6 @@
 /** Names what the tap can't read. `first-bytes.json` has what real clients, and a NATS server, have sent first. */
+import { connect } from 'node:http2'
+import { duplexPair } from 'node:stream'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Speaks } from '@shared/protocols/protocols'
@@ -7,6 +9,7 @@ import { ActiveHooks } from '../../../src-main/tap/hooks'
 import { Onlooker } from '../../../src-main/tap/onlooker'
 import { expectedOf } from '../../../src-main/tap/protocols'
 import { RecognizingFilter } from '../../../src-main/tap/recognizing-filter'
+import { until } from '../../until'
 import recorded from './first-bytes.json'
 
 type Turn = ['fromCaller' | 'toCaller', Buffer]
@@ -98,6 +101,18 @@ it('a copy of a connection shows its protocol before the first answer', () => {
   new Onlooker((one) => found.push(one)).see(...up('*1\r\n$4\r\nPING\r\n'))
   new Onlooker((one) => found.push(one)).see(...real('kafkajs'))
   expect(found).toEqual([{ protocol: 'redis' }, { unread: 'other', unread_protocol: 'kafka' }])
+})
+
+it('a copy of a connection shows gRPC', async () => {
+  const found = new Set()
+  const onlooker = new Onlooker(({ protocol }) => found.add(protocol))
+  const [ofCaller, ofServer] = duplexPair()
+  ofServer.on('data', (chunk) => onlooker.see('fromCaller', chunk))
+  const session = connect('http://tally', { createConnection: () => ofCaller }).on('error', ignore)
+  session.request({ ':method': 'POST', ':path': '/Tally/Add', 'content-type': 'application/grpc' }).on('error', ignore)
+  await until('it is recognized', () => found.size > 0)
+  session.destroy()
+  expect([...found]).toEqual(['grpc'])
 })
 
 it('results name each cause once, with the step that helps', () => {

@@ -154,7 +154,8 @@ describe('a survey', () => {
       linkOf('web', 'my_api', 3000, { protocol: 'grpc' }),
       linkOf('my_api', 'db', 5432, { protocol: 'amqp' }),
     ]
-    const earlier = surveyWith(seen, { links })
+    seen.my_api.listening.push(8883)
+    const earlier = surveyWith(seen, { links: [linkOf('web', 'my_api', 8883), ...links] })
     expect([earlier.my_api.speaks, earlier.db.speaks]).toEqual(['grpc', 'tcp'])
     expect(surveyWith(seen, { earlier }).my_api.speaks).toBe('grpc')
     expect(byName(withSurvey(read().description, { services: earlier })).my_api.speaks).toBe('grpc')
