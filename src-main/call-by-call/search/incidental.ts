@@ -83,12 +83,14 @@ export function doubtAbout(effect: Effect, all: readonly Effect[], sample: Sampl
 /**
  * Whether a place in an answer tells anything. In an answer about a new thing, an id is no effect. A list stops growing
  * when its page is full, so it isn't counted where a new value of the request shows the same. Its sums
- * count only if nothing else in the answer changes, because they also move with the ids of new entries.
+ * count only if nothing else in the answer changes and no store has new rows: they also move with the entries that come
+ * into a full page, until all of these are alike.
  */
 export function isTelling({ at, name }: Effect, { example, columns }: Sample): boolean {
   const column = columns.get(effectKey({ kind: 'shown', at, name }))
   const { cells, isNew } = example.views!.find(({ request }) => request === at)!
-  if (isSum(name)) return !isNew && cells.every((cell) => isSum(cell.column))
+  if (isSum(name))
+    return !isNew && cells.every((cell) => isSum(cell.column)) && example.changes.every(({ gained }) => gained === 0)
   const fresh = cells
     .filter((cell) => mentionedField(cell.column) !== undefined && !cell.from)
     .map((cell) => cell.column)

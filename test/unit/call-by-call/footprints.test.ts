@@ -32,6 +32,18 @@ it.each(['sessions', 'AuditLog', 'idempotency_keys', 'session_bookings', 'blogs'
   },
 )
 
+it('the sum of a full page is judged only if the request adds no rows, which push out others', () => {
+  const namesWith = (left: Record<string, number>) => {
+    const sendings = [10, 20, 30, 40].map((from) => {
+      const cells = [{ row: '', column: 'sum([].total)', from, to: from + 10, writes: 1 }]
+      return sent(201, [order], left, { views: [{ request: 'latest', cells }] })
+    })
+    return namesIn(new Run().learns('order', sendings))
+  }
+  expect(namesWith({})).toEqual(['shown sum([].total)'])
+  expect(namesWith({ orders: 1 })).toEqual(['added orders'])
+})
+
 it('says that the update of a document which the request has just added is not seen', () => {
   const gapsOf = (left: Record<string, number>, ...names: string[]) => {
     const calls = names.map((name) => call(`app->db ${name}`, { protocol: 'mongodb', kind: 'write' }))
