@@ -1,5 +1,5 @@
 /** Watches the links and the data: while the system is idle, or during one try of a request with its faults. */
-import { type CallByCall, callerOf, type FaultOnCall } from '@shared/call-by-call/settings'
+import { type CallByCall, callerOf, type FaultOnCall, restartedBy } from '@shared/call-by-call/settings'
 import { linkNames } from '@shared/plan/topology/services'
 import type { Committed } from '@shared/call-by-call/data/writes'
 import type {
@@ -12,7 +12,7 @@ import type {
   Try,
 } from '@shared/run/records/attempt'
 import { backgroundOf } from '../search/background'
-import { hasStayedAway, linksAwaitingMessages } from '../search/messages'
+import { linksAwaitingMessages } from '../search/messages'
 import type { HeldRequest, HeldView, ViewAnswer } from '../../load/named/sender'
 import type { Cluster } from '../../cluster/cluster'
 import { withoutSecrets } from '../../lab/processes/logs'
@@ -190,10 +190,12 @@ export class Observer {
     if (hits.some(({ isHit, as }) => isHit && as === 'silence')) after = await watchFrom(window.nowMs())
     else if (hits.some(({ killed }) => killed)) await watching.look() // only now has the tap recorded the held call
     // A message that waits for its consumer is not lost, and must not arrive during a later attempt.
-    const awaiting = linksAwaitingMessages(moment, usual)
-    const notReconnected = awaiting.filter((link) => hasStayedAway(link, moment.calls)).map(callerOf)
+    const restarted = hits.flatMap((fault) => (fault.killed && restartedBy(fault)) ?? [])
+    const awaiting = linksAwaitingMessages(moment, usual, restarted)
     for (const node of nodes.callersOf(awaiting)) await nodes.kill(node)
     if (awaiting.length > 0) after = await watchFrom(window.nowMs())
+    const stillAwaiting = linksAwaitingMessages(moment, usual, restarted)
+    const notReconnected = awaiting.filter((link) => !stillAwaiting.includes(link)).map(callerOf)
     const sent = {
       ...sentWith(after ?? (await read()), after !== null),
       ...(notReconnected.length > 0 && { notReconnected }),

@@ -55,7 +55,7 @@ export const isInTransaction = (call: SeenCall, calls: readonly SeenCall[]): boo
 export function wasCommitted(call: SeenCall, calls: readonly SeenCall[]): boolean {
   if (call.transaction === undefined) return true
   const end = [call, ...laterInTransaction(call, calls)].find(
-    (one) => boundsTransaction(one) || one.ending !== 'answered' || one.error !== undefined,
+    (one) => boundsTransaction(one) || (one.ending !== 'answered' && one.ending !== 'sent') || one.error !== undefined,
   )
   return end !== undefined && isCommit(end) && wasAccepted(end)
 }

@@ -2,7 +2,7 @@
 import type { Effect } from '@shared/call-by-call/effects'
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Observation, SeenCall } from '@shared/run/records/attempt'
-import { handsWorkOn, nameKey, wasAccepted, wayOf } from './calls'
+import { handsWorkOn, nameKey, wasAccepted, wasCommitted, wayOf } from './calls'
 import { type Cell, cellsByPlace, type Column, effectKey, type Place, type Sent, timesChanged } from './columns'
 import { type CallFields, timesActed } from './repeats'
 
@@ -52,8 +52,9 @@ function columnEffect(cells: readonly Cell[], column: Column | undefined): Effec
 }
 
 export function callEffects(tries: readonly Observation[], fields: CallFields, bound: 'atLeast' | 'atMost'): Effect[] {
-  const isEffect = (call: SeenCall): boolean => handsWorkOn(call) && wasAccepted(call)
-  const accepted = tries.flatMap(({ calls }) => calls.filter(isEffect))
+  const accepted = tries.flatMap(({ calls }) =>
+    calls.filter((call) => handsWorkOn(call) && wasAccepted(call) && wasCommitted(call, calls)),
+  )
   return [...Map.groupBy(accepted, nameKey).values()].map((same) => ({
     kind: 'calls',
     at: wayOf(same[0]!),

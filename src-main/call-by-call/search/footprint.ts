@@ -7,7 +7,7 @@ import type { Effect } from '@shared/call-by-call/effects'
 import type { RequestAttempt, RequestOrder, SeenCall, Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import { type Background, ownCalls } from './background'
-import { callKey, handsWorkOn, isCommit, isDelivery, isInTransaction, nameKey, wayOf } from './calls'
+import { callKey, handsWorkOn, isCommit, isDelivery, isInTransaction, isPublish, nameKey, wayOf } from './calls'
 import { cellsOf, effectKey, learnColumns } from './columns'
 import { callCountedBy, countIn, dataEffects, effectsOf, type Scale, UNLEARNED } from './effects'
 import {
@@ -19,6 +19,7 @@ import {
   type Surroundings,
   whyIncidental,
 } from './incidental'
+import { isLeftWaiting } from './messages'
 import { learnFields } from './repeats'
 import { pathsOf } from './shapes'
 
@@ -225,6 +226,7 @@ function isEvidence(
 ): boolean {
   if (effect.kind !== 'calls') return true
   const counted = callCountedBy(effect, calls)
+  if (counted && isPublish(counted)) return isLeftWaiting(counted, calls)
   const further = calls
     .slice(counted ? calls.indexOf(counted) + 1 : 0)
     .filter((call) => callerOf(wayOf(call)) === calleeOf(effect.at))

@@ -2,7 +2,7 @@
 import { calleeOf, callerOf, type FaultOnCall, restartedBy } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import type { MessageLoss, MessageRisk } from '@shared/vocabulary/call-by-call'
-import { isDelivery, isPublish, wasAccepted } from './calls'
+import { isDelivery, isPublish, nameKey, wasAccepted } from './calls'
 
 export interface LostMessage {
   why: MessageLoss
@@ -25,26 +25,24 @@ export const isLeftWaiting = (call: SeenCall, calls: readonly SeenCall[]): boole
  * since. Such a message may only be waiting for its consumer.
  *
  * @param usual the calls of the request without a fault
+ * @param restarted the services that a fault has restarted, which ends the connections of all their callers
  */
-export function linksAwaitingMessages({ calls }: { calls: readonly SeenCall[] }, usual: readonly SeenCall[]): string[] {
-  const hits = calls.filter(({ hitBy }) => hitBy !== undefined)
+export function linksAwaitingMessages(
+  { calls }: { calls: readonly SeenCall[] },
+  usual: readonly SeenCall[],
+  restarted: readonly string[] = [],
+): string[] {
   if (!calls.some((call) => call.message && (isDelivery(call) || wasAccepted(call)))) return []
-  const due = Map.groupBy(
-    usual.filter(({ isPushed }) => isPushed),
-    ({ link }) => link,
-  )
-  return [...due].flatMap(([link, { length }]) => {
-    const received = calls.filter((call) => call.isPushed && call.link === link && call.hitBy === undefined)
-    return hits.some((hit) => hit.link === link) && received.length < length ? link : []
-  })
+  const wasBroken = (link: string): boolean =>
+    restarted.includes(calleeOf(link)) || calls.some((call) => call.link === link && call.hitBy !== undefined)
+  const taken = Map.groupBy(calls.filter(wasTaken), nameKey)
+  const due = usual.filter((call) => call.isPushed && (taken.get(nameKey(call))?.length ?? 0) < call.nth!)
+  return [...new Set(due.map(({ link }) => link))].filter(wasBroken)
 }
 
-/** Whether the caller of a link has made no call on it since a fault has hit one. */
-export function hasStayedAway(link: string, calls: readonly SeenCall[]): boolean {
-  const own = calls.filter((call) => call.link === link)
-  const hit = own.findLast(({ hitBy }) => hitBy !== undefined)
-  return hit !== undefined && own.every(({ connection }) => connection <= hit.connection)
-}
+/** A broker takes a message back if the connection ends before the acknowledgement. */
+const wasTaken = ({ isPushed, hitBy, ending }: SeenCall): boolean =>
+  isPushed === true && hitBy === undefined && ending !== 'cut' && ending !== 'given-up'
 
 /** Says what on the wire explains why these faults have lost an effect; empty = no message does. */
 export function explainLoss(faults: readonly FaultOnCall[], { calls }: Try): LostMessage[] {
@@ -52,18 +50,26 @@ export function explainLoss(faults: readonly FaultOnCall[], { calls }: Try): Los
   if (restarted !== null) return lostInRestart(calls.filter(({ link }) => calleeOf(link) === restarted))
   const hit = calls.findLast(({ hitBy }) => hitBy !== undefined)
   if (hit === undefined) return []
-  if (isPublish(hit) && hit.isWithheld)
+  // A transaction has no confirms.
+  if (isPublish(hit) && hit.isWithheld && hit.transaction === undefined)
     return [{ why: hasRisk(hit, 'no-confirms') ? 'no-confirms' : 'unheeded-confirm', link: hit.link }]
-  const delivery = calls.findLast((call) => isDelivery(call) && callerOf(call.link) === callerOf(hit.link))
-  const why = delivery && whyDropped(delivery)
-  return why ? [{ why, link: delivery.link }] : []
+  const deliveries = calls.filter((call) => isDelivery(call) && callerOf(call.link) === callerOf(hit.link))
+  // What a service does before its first message is no work for one.
+  if (!deliveries.some(({ atMs }) => atMs <= hit.atMs)) return []
+  const why = whyDropped(deliveries.at(-1)!)
+  return why ? [{ why, link: deliveries.at(-1)!.link }] : []
 }
 
-const lostInRestart = (calls: readonly SeenCall[]): LostMessage[] =>
-  LOST_IN_RESTART.flatMap((why) => {
-    const call = calls.find((one) => hasRisk(one, why))
+/** The risks of a message that its consumers have had explain nothing. */
+function lostInRestart(calls: readonly SeenCall[]): LostMessage[] {
+  const waiting = calls.filter(
+    (call) => call.message && (isLeftWaiting(call, calls) || !deliveriesOf(call, calls).every(wasTaken)),
+  )
+  return LOST_IN_RESTART.flatMap((why) => {
+    const call = waiting.find((one) => hasRisk(one, why))
     return call ? { why, link: call.link } : []
   })
+}
 
 /** @param delivery the last one that a consumer has had */
 function whyDropped(delivery: SeenCall): MessageLoss | null {

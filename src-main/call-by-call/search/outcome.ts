@@ -46,6 +46,8 @@ export function outcomeOf(attempt: RequestAttempt, footprint: Footprint, request
   const { first } = attempt
   if (first === null) return { kind: 'unknown' }
   if (!attempt.faults.some(({ isHit }) => isHit)) return { kind: 'not_hit' }
+  // The broker is restarted only after a good answer, which never comes if the user waits for the message that is held.
+  if (attempt.faults.some(({ fault, killed }) => fault === 'restart-broker' && !killed)) return { kind: 'unknown' }
   const sure = compare(attempt, footprint, isIdempotent, 'sure')
   const outcome = isSuspicion(sure) ? sure : compare(attempt, footprint, isIdempotent, 'possible')
   if (!isSuspicion(outcome)) return outcome.kind === 'unknown' ? sure : outcome

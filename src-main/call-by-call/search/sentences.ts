@@ -241,6 +241,7 @@ function remedyOf(result: Confirmed, footprint: Footprint): Text {
     }
     case 'lost': {
       if (isByRepeat) return remedies.keyWithWork
+      if (faults.some(({ fault }) => fault === 'restart-broker')) return remedies.durable(service)
       const { calls } = shownBy.at(-1)!.first!
       const hasTakenJob = calls.some(
         (call) =>

@@ -125,7 +125,7 @@ export const footprints = {
     sentAgainWith: (caller: string, call: string, afterMs: number, field: string, isSame: boolean) =>
       `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'another'} value in its field “${field}”.`,
     sentAgainWhole: (caller: string, call: string, afterMs: number, isSame: boolean) =>
-      `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'other'} content.`,
+      `${caller} sent ${call} again after ${duration(afterMs)}, with ${isSame ? 'the same' : 'different'} content.`,
     deliveredAgain: (broker: string, consumer: string, afterMs: number) =>
       `${broker} delivered the message to ${consumer} again after ${duration(afterMs)}.`,
     answered: (callee: string, isSame: boolean) =>
@@ -317,7 +317,7 @@ export const footprints = {
         `Not judged, because it differs between requests without a fault: ${listed(names)}.`,
     },
     notReconnected: (consumers: readonly string[]) =>
-      `${listed(consumers)} had not connected to the broker again when the time to settle was over. Faultline restarted ${consumers.length > 1 ? 'them' : 'it'}, to tell a waiting message from a lost one.`,
+      `After a connection to the broker had ended, ${listed(consumers)} did not get a waiting message within the time to settle, but only after Faultline had restarted ${consumers.length > 1 ? 'them' : 'it'}. Check that each consumer reconnects and subscribes again.`,
     crashed: (nodes: readonly string[]) =>
       `${listed(nodes)} exited during an attempt, although no fault had killed it, and was started again.`,
   },

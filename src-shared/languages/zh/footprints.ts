@@ -256,7 +256,7 @@ export const footprints: typeof en.footprints = {
       unsteady: (names) => `没有故障时各次请求也不一致，因此不作评判：${listed(names)}。`,
     },
     notReconnected: (consumers) =>
-      `等待时间结束时，${listed(consumers)} 还没有重新连上消息代理。Faultline 重启了它，以区分等待中的消息和丢失的消息。`,
+      `与消息代理的连接中断后，${listed(consumers)} 在等待时间内没有收到等待中的消息，被 Faultline 重启之后才收到。请检查每个消费者是否会重新连接并重新订阅。`,
     crashed: (nodes) => `${listed(nodes)} 在一次尝试中自行退出（并非被故障杀死），已重新启动。`,
   },
   metrics: {

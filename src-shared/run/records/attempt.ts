@@ -96,7 +96,7 @@ export interface Try extends Observation {
   isQuiet: boolean
   /** since before the attempt's first try, for each reading request that could be asked; absent = none was */
   views?: ViewChange[]
-  /** the consumers that had not connected again in the time to settle, and that the engine has restarted then */
+  /** the consumers that got a waiting message only after the engine had restarted them */
   notReconnected?: string[]
 }
 

@@ -1,7 +1,7 @@
 /** What the judge makes of messages and gRPC calls whose work no store shows. `bakery.test.ts` has real runs. */
 import { describe, expect, it } from 'vitest'
 import { translated } from '@shared/languages/translated'
-import { linksAwaitingMessages } from '../../../src-main/call-by-call/search/messages'
+import { explainLoss, linksAwaitingMessages } from '../../../src-main/call-by-call/search/messages'
 import { call, lostAnswer, lostCall, Run, sent } from './recorded-attempts'
 
 const message = (...risks: string[]) => ({ hash: 'a', ...(risks.length > 0 && { risks }) })
@@ -12,6 +12,7 @@ const deliver = amqp('worker->broker DELIVER orders', {
   message: message(),
 })
 const insert = call('worker->db INSERT INTO orders')
+const held = (one) => ({ ...lostCall(one), broken: 'restart-broker' })
 
 describe('a message', () => {
   it('counts as an effect only at the last place at which it can be seen', () => {
@@ -56,6 +57,59 @@ describe('a message', () => {
     expect(linksAwaitingMessages(sent(202, [publish, lostCall(deliver)]), usual)).toEqual(['worker->broker'])
     expect(linksAwaitingMessages(sent(202, [publish, lostCall(deliver), deliver]), usual)).toEqual([])
     expect(linksAwaitingMessages(sent(202, [lostCall(publish)]), usual)).toEqual([])
+  })
+
+  it('is awaited if a fault on its consumer’s own publish has ended the connection before the acknowledgement', () => {
+    const onward = amqp('worker->broker PUBLISH mails', { kind: 'write', message: { hash: 'b' } })
+    const usual = sent(202, [publish, deliver, onward]).calls
+    const cut = sent(202, [publish, { ...deliver, ending: 'cut' }, lostCall(onward)])
+    expect(linksAwaitingMessages(cut, usual)).toEqual(['worker->broker'])
+  })
+
+  it('is awaited on the links of all consumers after a restart of their broker', () => {
+    const usual = sent(202, [publish, deliver, { ...deliver, link: 'mailer->broker' }]).calls
+    const restarted = sent(202, [publish, held(deliver), deliver])
+    expect(linksAwaitingMessages(restarted, usual, ['broker'])).toEqual(['mailer->broker'])
+  })
+
+  it('that no consumer takes counts, also if another one is delivered', () => {
+    const audit = amqp('app->broker PUBLISH audit', { kind: 'write', message: { hash: 'b' } })
+    const run = new Run().learns('order', sent(202, [audit, publish, deliver, insert], { orders: 1 }))
+    run.confirms(sent(202, [lostCall(audit), publish, deliver, insert], { orders: 1 }))
+    expect(run.judged().evidence).toContain('broker has not taken the message (PUBLISH audit)')
+  })
+
+  it('in a transaction counts only with its commit', () => {
+    const pending = { ...publish, ending: 'sent', transaction: 1 }
+    const commit = amqp('app->broker tx.commit', { kind: 'transaction', transactionStep: 'commit', transaction: 1 })
+    const usual = sent(202, [pending, commit])
+    const after = (status: number) =>
+      new Run().learns('order', usual).confirms(sent(status, [pending, lostCall(commit)]), usual)
+    expect(after(503).judged().findings).toEqual([])
+    expect(after(202).judged().findings).toMatchObject([{ kind: 'lost' }])
+  })
+
+  it('that was consumed before a restart doesn’t explain the loss of another one', () => {
+    const [risky, unconfirmed] = [{ hash: 'b', risks: ['transient-message'] }, message('no-confirms')]
+    const first = [
+      { ...publish, call: 'PUBLISH audit', message: risky },
+      { ...deliver, call: 'DELIVER audit', message: risky },
+      { ...publish, message: unconfirmed },
+    ]
+    const lost = sent(202, [...first, held(deliver)])
+    expect(explainLoss(lost.faults, lost)).toEqual([{ why: 'no-confirms', link: 'app->broker' }])
+  })
+
+  it('doesn’t explain what its consumer has lost before it came', () => {
+    const lost = sent(202, [lostCall(insert), publish, deliver])
+    expect(explainLoss(lost.faults, lost)).toEqual([])
+  })
+
+  it('for which the user waits in vain says nothing about a restart, which is never made', () => {
+    const order = call('app->db INSERT INTO carts')
+    const run = new Run().learns('order', sent(200, [order, publish, deliver, insert], { carts: 1, orders: 1 }))
+    const { findings, tally } = run.confirms(sent(504, [order, publish, held(deliver)], { carts: 1 })).judged()
+    expect({ findings, tally }).toEqual({ findings: [], tally: { unknown: 1 } })
   })
 
   it('belongs to the request that has published it, also if the idle system gets such messages', () => {
