@@ -1,10 +1,9 @@
 /**
- * Follows the calls on a connection whose protocol the tap can read. It records each call, and offers it to the faults
- * before its request is passed on and before its answer is. It changes no byte of a call that no fault hits.
+ * Follows the calls on a connection whose answers come in the order of its requests. It records each call, and offers it to
+ * the faults before its request is passed on and before its answer is. It changes no byte of a call that no fault hits.
  *
  * A fault leaves only states that a real connection can have. Calls ahead of the one that it hits get their answers.
- * After a request that is lost, no later one of its stream arrives: a `COMMIT` can't overtake a lost `INSERT`. An error
- * or a silence leaves the other streams alone. A reset, a close or a message that is cut short affects them all.
+ * After a request that is lost, no later one arrives: a `COMMIT` can't overtake a lost `INSERT`.
  *
  * If the connection turns out to carry something else, a `ByteFilter` takes over.
  */
@@ -26,8 +25,7 @@ import {
 import type { ActiveHooks, Candidate, HookHit } from './hooks'
 import { MessageValve } from './message-valve'
 import { OpenCall } from './open-call'
-import type { Answer, Conversation, Outcome, RequestPosition, Protocol, Request } from './protocols/protocol'
-import { type Stream, Streams } from './streams'
+import type { Answer, Conversation, Outcome, Protocol, Request } from './protocols/protocol'
 
 export interface CallContext {
   record(this: void, call: FilteredCall): void
@@ -67,8 +65,12 @@ const BLANK = Buffer.from(' ')
 const NOTHING = Buffer.alloc(0)
 
 export class CallFilter implements Filter {
-  private readonly streams = new Streams()
-  private readonly main = this.streams.main
+  /** a fault keeps all further answers from the caller */
+  isSilenced = false
+  /** a fault has hit a request after which nothing reaches the service */
+  private isWithholding = false
+  /** those that wait for their answers, oldest first */
+  private readonly calls: OpenCall[] = []
   private readonly conversation: Conversation
   private readonly requests: MessageValve
   private readonly answers: MessageValve
@@ -93,30 +95,23 @@ export class CallFilter implements Filter {
     private readonly context: CallContext,
   ) {
     this.conversation = protocol.open({
-      requestBegan: (request, place) => this.requestBegan(request, place),
-      requestContinued: (stream) => this.requestContinued(stream),
-      requestEnded: (stream) => this.requestEnded(stream),
-      answerBegan: (answer, stream) => this.answerBegan(answer, stream),
-      answerContinued: (stream) => this.answerContinued(stream),
-      answerEnded: (outcome, stream) => this.answerEnded(outcome, stream),
-      skipped: (stream) => this.skipped(stream),
-      canceled: (stream) => this.canceled(stream),
-      awaited: (stream) => this.awaited(stream)?.request,
+      requestBegan: (request, place) => this.requestBegan(request, place?.transaction),
+      requestEnded: () => this.requestEnded(),
+      answerBegan: (answer) => this.answerBegan(answer),
+      answerEnded: (outcome) => this.answerEnded(outcome),
+      skipped: () => this.skipped(),
+      awaited: () => this.awaited?.request,
       salt: () => context.salt?.() ?? null,
     })
     this.requests = new MessageValve(
       this.conversation.requests,
-      (piece) => this.main.isWithholding || output.toService(piece),
+      (piece) => this.isWithholding || output.toService(piece),
     )
     this.answers = new MessageValve(this.conversation.answers, output.toCaller)
   }
 
-  get isSilenced(): boolean {
-    return this.main.isSilenced
-  }
-
   get hasSilence(): boolean {
-    return this.isSilenced || [...this.streams.hit].some(({ isSilenced }) => isSilenced)
+    return this.isSilenced
   }
 
   get isMonitoring(): boolean {
@@ -124,16 +119,16 @@ export class CallFilter implements Filter {
   }
 
   get silencedBy(): string | undefined {
-    return this.streams.calls.find(({ hit, request }) => hit && request.isOneWay)?.hit?.id
+    return this.calls.find(({ hit, request }) => hit && request.isOneWay)?.hit?.id
   }
 
   get isWaiting(): boolean {
-    return this.other ? this.other.isWaiting : this.streams.calls.some(({ isRecorded }) => !isRecorded)
+    return this.other ? this.other.isWaiting : this.calls.some(({ isRecorded }) => !isRecorded)
   }
 
   waiting(): WaitingCall[] {
     if (this.other) return this.other.waiting()
-    return this.streams.calls.flatMap((call) =>
+    return this.calls.flatMap((call) =>
       call.isRecorded || call.request.mayBeOfMonitor ? [] : call.describe(this.protocol.name),
     )
   }
@@ -141,23 +136,23 @@ export class CallFilter implements Filter {
   fromCaller(chunk: Buffer): void {
     const { reader } = this.requests
     const isReadable = (): boolean =>
-      reader.state !== 'broken' && reader.state !== 'encrypted' && this.streams.size <= OPEN_CALLS_MAX
+      reader.state !== 'broken' && reader.state !== 'encrypted' && this.calls.length <= OPEN_CALLS_MAX
     this.lastSentNs = monotonicNs()
     let at = 0
-    while (at < chunk.length && !this.other && !this.isEnded && (!this.main.isWithholding || isReadable())) {
+    while (at < chunk.length && !this.other && !this.isEnded && (!this.isWithholding || isReadable())) {
       if (reader.state === 'idle') this.beginRequest()
       const end = reader.read(chunk, at)
       if (isReadable()) {
         this.requests.pass(chunk.subarray(at, end))
         at = end
-        if (!this.main.isWithholding) this.actInTurn()
-      } else if (!this.main.isWithholding) {
+        if (!this.isWithholding) this.actInTurn()
+      } else if (!this.isWithholding) {
         this.unreadAs = reader.state === 'encrypted' ? 'tls' : 'other'
         this.stopReading(true)
       }
     }
     // The calls that were sent together with a lost one are read first, so that they are recorded too.
-    if (this.main.isWithholding) return this.actInTurn()
+    if (this.isWithholding) return this.actInTurn()
     if (at === chunk.length || this.isEnded) return
     if (this.unreadAs) this.context.unread(this.unreadAs)
     this.other!.fromCaller(chunk.subarray(at))
@@ -188,7 +183,7 @@ export class CallFilter implements Filter {
     this.announce()
     this.requests.release()
     // A caller that shares one connection among its requests goes on sending until its oldest call times out.
-    const { calls } = this.streams
+    const { calls } = this
     const isOverdue = calls.length > 1 && msSince(calls[0]!.atNs) >= GOODBYE_WITHIN_MS
     const isStillWaiting =
       !isOverdue && this.current?.isSent && ending === 'end' && msSince(this.lastSentNs) < HALF_CLOSE_WITHIN_MS
@@ -204,8 +199,8 @@ export class CallFilter implements Filter {
     if (this.other) return this.other.serviceClosed(passOn)
     if (this.isAnswering) this.answers.reader.close()
     this.answers.release()
-    for (const { calls } of [this.main, ...this.streams.hit]) if (calls[0]?.taken) this.stopDraining(calls[0])
-    const [first] = this.main.calls
+    if (this.calls[0]?.taken) this.stopDraining(this.calls[0])
+    const [first] = this.calls
     // The service may close this connection as idle, because it has answered, or the tap has withheld the request.
     if (first?.hit && !first.isRecorded && (this.isSilenced || !(first.isSent || first.isSubstituted)))
       this.heldClose = passOn
@@ -218,12 +213,12 @@ export class CallFilter implements Filter {
   cut(): void {
     this.other?.cut()
     this.announce()
-    for (const call of this.streams.clear()) this.settle(call, 'cut')
+    for (const call of this.calls.splice(0)) this.settle(call, 'cut')
   }
 
   finish(): void {
     this.announce()
-    for (const call of this.streams.calls) this.settle(call, 'open')
+    for (const call of this.calls) this.settle(call, 'open')
   }
 
   /** Whether anything from the service may still reach the caller. */
@@ -231,8 +226,10 @@ export class CallFilter implements Filter {
     return !this.isSilenced && !this.isEnded
   }
 
-  private awaited(stream: number | undefined): OpenCall | undefined {
-    return this.streams.find(stream)?.awaited
+  /** The call that the service answers next. An answered call is first in line only until its fault has acted. */
+  private get awaited(): OpenCall | undefined {
+    const call = this.calls[this.calls[0]?.isAnswered ? 1 : 0]
+    return call?.isWithheld && !call.isSubstituted ? undefined : call
   }
 
   /** Makes a call of a request whose body is incomplete, so that it is recorded. */
@@ -243,38 +240,37 @@ export class CallFilter implements Filter {
   private beginRequest(): void {
     this.current = null
     this.beganNs = this.lastSentNs
-    const mayChange =
-      this.context.mayHit('request') || this.streams.hit.size > 0 || this.conversation.mayRewrite?.() === true
-    this.requests.begin(!this.main.isWithholding && mayChange)
+    const mayChange = this.context.mayHit('request') || this.conversation.mayRewrite?.() === true
+    this.requests.begin(!this.isWithholding && mayChange)
   }
 
   private beginAnswer(): void {
     this.isSeekingBody = this.context.mayHit('body')
-    const isHit = this.main.calls[0]?.isSubstituted === true || this.streams.hit.size > 0
+    const isHit = this.calls[0]?.isSubstituted === true
     this.answers.begin(this.isSeekingBody || isHit || this.context.mayHit('answer'))
   }
 
-  private requestBegan(request: Request, place: RequestPosition | undefined): void {
-    const { main } = this
-    const call = (this.current = new OpenCall(this.beganNs, request, place?.stream, place?.transaction))
-    const stream = this.streams.add(call)
+  private requestBegan(request: Request, transaction: number | undefined): void {
+    const { calls } = this
+    const call = (this.current = new OpenCall(this.beganNs, request, undefined, transaction))
+    calls.push(call)
     // A caller that never gives up goes on sending into a silence. The connection has to stay silent all the same.
-    if (this.streams.size > OPEN_CALLS_MAX && this.hasSilence) main.isWithholding = true
-    const isHeld = this.requests.isHolding && !stream.isWithholding
+    if (calls.length > OPEN_CALLS_MAX && this.isSilenced) this.isWithholding = true
+    const isHeld = this.requests.isHolding && !this.isWithholding
     const offer = this.context.hooks.offerRequest(this.candidate(call, null), isHeld)
     const hit = this.unlessDelay(call, offer.hit)
     call.turns = offer.turns
-    call.isWithheld = hit !== null || stream.isWithholding || main.isWithholding
+    call.isWithheld = hit !== null || this.isWithholding
     if (call.isWithheld) this.requests.discard()
     if (!hit) return request.rewrite && this.requests.rewriteWith(request.rewrite)
     this.assign(call, hit)
     const substitute = call.failure?.substitute?.()
     if (substitute) this.output.toService(substitute)
     // The rest of the request has to come, or the connection could not carry another call.
-    if (request.goAhead && stream.calls.length === 1) this.output.answer(request.goAhead, false)
-    stream.isWithholding = !call.failure || call.failure.isLast === true || request.isLast === true
+    if (request.goAhead && calls.length === 1) this.output.answer(request.goAhead, false)
+    this.isWithholding = !call.failure || call.failure.isLast === true || request.isLast === true
     const { flush } = this.conversation
-    if (flush && stream.isWithholding && (substitute || stream.calls.length > 1)) this.output.toService(flush)
+    if (flush && this.isWithholding && (substitute || calls.length > 1)) this.output.toService(flush)
   }
 
   /** Begins the delay of a hit that has one, and returns any other hit. A delay changes nothing else about its call. */
@@ -286,29 +282,18 @@ export class CallFilter implements Filter {
     return null
   }
 
-  private requestContinued(stream: number): void {
-    if (this.streams.find(stream)?.calls.at(-1)?.isWithheld) this.requests.discard()
-  }
-
-  private requestEnded(stream: number | undefined): void {
-    const call = stream === undefined ? this.current : this.streams.find(stream)?.calls.at(-1)
+  private requestEnded(): void {
+    const call = this.current
     if (!call) return
     call.isSent = true
-    // A call that a fault has hit stays in its stream, where the fault acts in its turn.
+    // A call that a fault has hit stays in line, where the fault acts in its turn.
     if (call.request.isOneWay && call.hit) this.settle(call, 'sent')
     else if (call.request.isOneWay) this.conclude(call, 'sent')
   }
 
-  private canceled(stream: number): void {
-    const calls = [...(this.streams.find(stream)?.calls ?? [])]
-    // The service doesn't know a stream of which it has got nothing.
-    if (calls[0]?.isWithheld && !calls[0].isSubstituted) this.requests.discard()
-    for (const call of calls) this.conclude(call, 'given-up')
-  }
-
-  private answerBegan(answer: Answer, stream: number | undefined): void {
-    if (this.streams.find(stream)?.isSilenced) return this.answers.discard()
-    const call = this.awaited(stream)
+  private answerBegan(answer: Answer): void {
+    if (this.isSilenced) return this.answers.discard()
+    const call = this.awaited
     if (!call) return
     // A fault can't take an answer from a caller that has given up.
     if (!call.hit && this.answers.isHolding && !call.isRecorded)
@@ -323,14 +308,9 @@ export class CallFilter implements Filter {
     if (!call.isSubstituted) setTimeout(() => this.stopDraining(call), DRAIN_WITHIN_MS)
   }
 
-  private answerContinued(id: number): void {
-    const stream = this.streams.find(id)
-    if (stream?.isSilenced || stream?.awaited?.taken) this.answers.discard()
-  }
-
-  private answerEnded(outcome: Outcome | undefined, stream: number | undefined): void {
-    const call = this.awaited(stream)
-    if (!call || this.streams.find(stream)!.isSilenced) return
+  private answerEnded(outcome: Outcome | undefined): void {
+    const call = this.awaited
+    if (!call || this.isSilenced) return
     call.isAnswered = true
     if (call.taken) call.taken.answer = { ...call.taken.answer, ...outcome }
     if (call.hit) return
@@ -338,8 +318,8 @@ export class CallFilter implements Filter {
     this.conclude(call, 'answered')
   }
 
-  private skipped(stream: number | undefined): void {
-    const call = this.awaited(stream)
+  private skipped(): void {
+    const call = this.awaited
     if (!call) return
     call.outcome = { error: SKIPPED }
     this.conclude(call, 'answered')
@@ -359,7 +339,6 @@ export class CallFilter implements Filter {
 
   private assign(call: OpenCall, hit: HookHit | null): void {
     call.hit = hit
-    if (hit && call.stream !== undefined) this.streams.hit.add(this.streams.find(call.stream)!)
     if (hit?.action.kind === 'error') call.failure = this.conversation.failure(call.request, hit.action)
   }
 
@@ -368,29 +347,18 @@ export class CallFilter implements Filter {
     this.actInTurn()
   }
 
-  private actInTurn(): void {
-    this.actOn(this.main)
-    if (this.streams.hit.size > 0) for (const stream of this.streams.hit) this.actOn(stream)
-  }
-
   /** Carries out the actions whose turn has come: earlier calls are answered, and the message that was hit is over. */
-  private actOn(stream: Stream): void {
-    for (let call = stream.calls[0]; call?.hit && this.isAnswering && !stream.isSilenced; call = stream.calls[0]) {
-      if (!this.isDue(call)) return
-      this.act(stream, call, call.hit)
-    }
+  private actInTurn(): void {
+    for (let call = this.calls[0]; call?.hit && this.isAnswering && this.isDue(call); call = this.calls[0])
+      this.act(call, call.hit)
   }
 
-  private isDue({ taken, stream, isAnswered, isDraining, isSubstituted, isSent }: OpenCall): boolean {
+  private isDue({ taken, isAnswered, isDraining, isSubstituted, isSent }: OpenCall): boolean {
     const { state } = this.answers.reader
-    if (!taken) return !isSubstituted && isSent && state === 'idle'
-    // Between the parts of a stream's answer, a message of another one may be on its way to the caller.
-    return stream === undefined
-      ? isAnswered || !isDraining || state !== 'body'
-      : (isAnswered || !isDraining) && state === 'idle'
+    return taken ? isAnswered || !isDraining || state !== 'body' : !isSubstituted && isSent && state === 'idle'
   }
 
-  private act(stream: Stream, call: OpenCall, { action, before, carriedOut }: HookHit): void {
+  private act(call: OpenCall, { action, before, carriedOut }: HookHit): void {
     const taken = call.taken ? Buffer.concat(call.taken.pieces) : NOTHING
     if (before === 'body') {
       const { answer, headBytes } = call.taken!
@@ -414,12 +382,10 @@ export class CallFilter implements Filter {
         this.cut()
         return this.output.cut(action.kind === 'reset' ? 'reset' : 'end')
       case 'silence':
-        // Nothing can follow a part of a message, whatever its stream.
-        if (before === 'body') this.main.isSilenced = true
-        stream.isSilenced = true
+        this.isSilenced = true
         return carriedOut()
       case 'trickle':
-        this.main.isSilenced = stream.isSilenced = true
+        this.isSilenced = true
         this.trickle(call, this.protocol.endlessAnswer!)
         return carriedOut()
     }
@@ -433,16 +399,17 @@ export class CallFilter implements Filter {
 
   /** @param showsGiveUps false where data without an answer is normal, as with WebSocket */
   private stopReading(showsGiveUps: boolean): void {
-    const owesAnswer = this.streams.clear().some(({ hit }) => hit !== null)
+    const owesAnswer = this.calls.splice(0).some(({ hit }) => hit !== null)
     this.requests.release()
     this.answers.release()
     this.other = new ByteFilter(this.output, showsGiveUps ? (call) => this.context.record(call) : () => undefined)
     if (owesAnswer) this.output.answer(NOTHING, true)
   }
 
-  /** Records a call that has its answer, and takes it out of its stream. */
+  /** Records a call that has its answer, and takes it out of the line. */
   private conclude(call: OpenCall, ending: CallEnding): void {
-    this.streams.remove(call)
+    if (call === this.calls[0]) this.calls.shift()
+    else this.calls.splice(this.calls.indexOf(call), 1)
     this.settle(call, ending)
   }
 

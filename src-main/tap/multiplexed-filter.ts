@@ -3,7 +3,7 @@
  * call and offers it to the faults, as `call-filter.ts` does. But a fault acts only on the stream of its call, as a
  * proxy between the two ends would: even a reset leaves the connection open.
  */
-import type { CallAction, HttpError } from '@shared/plan/faults/call-hook'
+import type { HttpError } from '@shared/plan/faults/call-hook'
 import type { CallEnding } from '@shared/run/records/calls'
 import { type CallContext, DRAIN_WITHIN_MS, TRICKLE_EVERY_MS } from './call-filter'
 import { type Filter, type FilterOutput, msSince, type WaitingCall } from './filter'
@@ -59,7 +59,11 @@ export class MultiplexedFilter implements Filter {
         aborted: withCall((call, error) => this.answerEnded(call, { error }, 'cut')),
         abandoned: withCall((call, error) => this.settle(call, 'cut', { error })),
         canceled: withCall((call) => this.settle(call, 'given-up')),
-        broken: () => {
+        broken: (isChanged) => {
+          if (isChanged) {
+            this.cut()
+            output.cut('reset')
+          }
           this.calls.clear()
           context.unread('other')
         },
@@ -183,15 +187,10 @@ export class MultiplexedFilter implements Filter {
   }
 
   /** @param answer null = the request is offered */
-  private candidate({ request }: StreamedCall, answer: Answer | null): Candidate {
-    return {
-      call: { name: request.name, status: answer?.status ?? null },
-      namedBy: this.protocol.traits.namedBy,
-      protocol: request.protocol,
-      isLogin: false,
-      isEmpty: false,
-      allows: (action: CallAction) => action.kind !== 'error' || request.canFailWith(action),
-    }
+  private candidate(call: StreamedCall, answer: Answer | null): Candidate {
+    const { request } = call
+    const allows: Candidate['allows'] = (action) => action.kind !== 'error' || request.canFailWith(action)
+    return { ...call.candidate(this.protocol.traits, answer, allows), protocol: request.protocol }
   }
 
   /** Carries out the action of the call's fault, unless that has been done or the call is over. */

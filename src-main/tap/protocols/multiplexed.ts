@@ -42,8 +42,12 @@ export interface SessionListener {
   /** The service is closing the connection, and has told the caller not to wait for this stream. */
   abandoned(stream: number, error: string): void
   canceled(stream: number): void
-  /** The data is not of the protocol. From now on it passes unread. */
-  broken(): void
+  /**
+   * The data is not of the protocol, or has too many streams. From now on it passes unread.
+   *
+   * @param isChanged after a fault, the two sides understand each other only through the session
+   */
+  broken(isChanged: boolean): void
 }
 
 export interface Session {

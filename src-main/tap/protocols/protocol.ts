@@ -1,6 +1,7 @@
 /**
- * What the tap has to know about a protocol: where a call begins and ends, what it is, which answer belongs to it, and
- * what an error looks like. A protocol only reads. `../call-filter.ts` records the calls, and applies faults.
+ * What the tap has to know about a protocol whose answers come in the order of its requests: where a call begins and
+ * ends, what it is, and what an error looks like.
+ * A protocol only reads. `../call-filter.ts` records the calls, and applies faults.
  */
 import type { CallError } from '@shared/plan/faults/call-hook'
 import type { CallKind, Fingerprint, MessageFacts } from '@shared/run/records/calls'
@@ -91,32 +92,25 @@ export interface MessageReader {
 /**
  * A protocol reports requests and their answers here. It reads all other messages without a word, and they pass: a
  * greeting, the preparation of a statement, a goodbye, a notification. Many requests may wait at once.
- *
- * An answer belongs to the oldest request of its `stream`. A protocol whose answers come in the order of its requests
- * names none. Streams don't wait for each other, and their messages may interleave. A message belongs to one stream.
+ * An answer belongs to the oldest of them.
  */
 export interface CallListener<R extends Request = Request> {
-  requestBegan(request: R, place?: RequestPosition): void
-  /** The message that is being read is a further part of the stream's latest request. Report it within its head. */
-  requestContinued(stream: number): void
-  requestEnded(stream?: number): void
-  answerBegan(answer: Answer, stream?: number): void
-  /** The message that is being read is a further part of the stream's answer. Report it within its head. */
-  answerContinued(stream: number): void
+  requestBegan(request: R, place?: Pick<RequestPosition, 'transaction'>): void
+  requestEnded(): void
+  answerBegan(answer: Answer): void
   /** @param outcome what only the end of the answer shows, such as an error after the first rows */
-  answerEnded(outcome?: Outcome, stream?: number): void
+  answerEnded(outcome?: Outcome): void
   /** The service has passed over the awaited request without an answer, because an earlier one of its pipeline failed. */
-  skipped(stream?: number): void
-  /** With the message that is being read, the caller gives up the calls of a stream. Report it within its head. */
-  canceled(stream: number): void
+  skipped(): void
   /** Returns the request that the next answer belongs to. */
-  awaited(stream?: number): R | undefined
+  awaited(): R | undefined
   /** Returns the salt for fingerprints; null = none are taken now. */
   salt(): string | null
 }
 
 /** Where a request stands among the others. */
 export interface RequestPosition {
+  /** such as a channel of AMQP */
   stream?: number
   /** the same for all calls of one transaction, and for no others on the link. `Transactions` makes such numbers */
   transaction?: number | undefined

@@ -155,7 +155,7 @@ export class Http2Session implements Session {
     this.requests.flush()
     this.answers.flush()
     this.isBroken = true
-    this.listener.broken()
+    this.listener.broken(this.isChanged)
   }
 
   private readRequest(frame: Frame): void {
