@@ -35,7 +35,10 @@ export function linksAwaitingMessages(
   if (!calls.some((call) => call.message && (isDelivery(call) || wasAccepted(call)))) return []
   const wasBroken = (link: string): boolean =>
     restarted.includes(calleeOf(link)) || calls.some((call) => call.link === link && call.hitBy !== undefined)
-  const taken = Map.groupBy(calls.filter(wasTaken), nameKey)
+  const taken = Map.groupBy(
+    calls.filter((call) => wasTaken(call) || hasRisk(call, 'auto-ack')),
+    nameKey,
+  )
   const due = usual.filter((call) => call.isPushed && (taken.get(nameKey(call))?.length ?? 0) < call.nth!)
   return [...new Set(due.map(({ link }) => link))].filter(wasBroken)
 }
@@ -53,11 +56,15 @@ export function explainLoss(faults: readonly FaultOnCall[], { calls }: Try): Los
   // A transaction has no confirms.
   if (isPublish(hit) && hit.isWithheld && hit.transaction === undefined)
     return [{ why: hasRisk(hit, 'no-confirms') ? 'no-confirms' : 'unheeded-confirm', link: hit.link }]
-  const deliveries = calls.filter((call) => isDelivery(call) && callerOf(call.link) === callerOf(hit.link))
-  // What a service does before its first message is no work for one.
-  if (!deliveries.some(({ atMs }) => atMs <= hit.atMs)) return []
-  const why = whyDropped(deliveries.at(-1)!)
-  return why ? [{ why, link: deliveries.at(-1)!.link }] : []
+  const [first, ...later] = calls.filter((call) => call.message && callerOf(call.link) === callerOf(hit.link))
+  // What a service does before its first message is no work for one. If it has published first, it may have got a reply.
+  if (first === undefined || !isDelivery(first) || first.atMs > hit.atMs) return []
+  // After the fault, it may have put the message into a queue for retries.
+  if (later.some((call) => isPublish(call) && call.atMs > hit.atMs && call.message!.hash === first.message!.hash))
+    return []
+  const last = later.findLast(isDelivery) ?? first
+  const why = whyDropped(last)
+  return why ? [{ why, link: last.link }] : []
 }
 
 /** The risks of a message that its consumers have had explain nothing. */

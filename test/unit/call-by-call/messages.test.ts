@@ -52,6 +52,16 @@ describe('a message', () => {
     expect(new Run().learns('order', usual).confirms(rejected).judged().findings).toMatchObject([{ certainty: 'risk' }])
   })
 
+  it.each([
+    ['is the reply to the service’s own', [{ ...publish, link: 'worker->broker' }, deliver, lostCall(insert)]],
+    ['was put into a queue for retries', [publish, deliver, lostCall(insert), { ...publish, link: 'worker->broker' }]],
+  ])('that %s explains no loss', (_what, calls) => {
+    const sending = sent(202, calls)
+    expect(explainLoss(sending.faults, sending)).toEqual([])
+    const plain = sent(202, [publish, deliver, lostCall(insert)])
+    expect(explainLoss(plain.faults, plain)).toEqual([{ why: 'early-ack', link: 'worker->broker' }])
+  })
+
   it('is awaited after a fault on its consumer’s link, until it has come again', () => {
     const usual = sent(202, [publish, deliver]).calls
     expect(linksAwaitingMessages(sent(202, [publish, lostCall(deliver)]), usual)).toEqual(['worker->broker'])
