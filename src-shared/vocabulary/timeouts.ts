@@ -26,6 +26,9 @@ export const isLinkWait = (kind: QuestionKind | WaitKind): kind is LinkWaitKind 
 export const FAILURE_KINDS = ['reset', 'error', 'throttled', 'silence'] as const
 export type FailureKind = (typeof FAILURE_KINDS)[number]
 
+/** After these, the caller can't know whether its call has acted. */
+export const UNANSWERED_KINDS: readonly FailureKind[] = ['silence', 'reset']
+
 /**
  * What the lab finds out with one request.
  * - A kind of failure: what happens if each attempt fails so. `silence` also shows the wait for an answer.

@@ -13,7 +13,13 @@ import {
   type Timeouts,
   wholeWaitMs,
 } from '@shared/timeouts/timeouts'
-import { FAILURE_KINDS, type FailureKind, TIMEOUT_FLAG_KINDS, type TimeoutFlagKind } from '@shared/vocabulary/timeouts'
+import {
+  FAILURE_KINDS,
+  type FailureKind,
+  TIMEOUT_FLAG_KINDS,
+  type TimeoutFlagKind,
+  UNANSWERED_KINDS,
+} from '@shared/vocabulary/timeouts'
 import { briefName } from '../../call-by-call/search/calls'
 import { TOLERANCE } from './waits'
 
@@ -47,7 +53,7 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
   },
 
   'repeated-write'({ call, caller, sent }) {
-    const found = reactionWith(call, ['silence', 'reset'], ({ may_act_twice }) => may_act_twice === true)
+    const found = reactionWith(call, UNANSWERED_KINDS, ({ may_act_twice }) => may_act_twice === true)
     return found && { sentence: say.repeatedWrite(caller, sent, found.attempts!, found.kind) }
   },
 

@@ -21,6 +21,7 @@ import {
   isLinkWait,
   LINK_WAIT_KINDS,
   type WaitKind,
+  UNANSWERED_KINDS,
 } from '../../vocabulary/timeouts'
 import { attemptsText, idleText, isLowerBound, waitText } from './phrases'
 
@@ -204,7 +205,7 @@ const SHOWN_BY: Readonly<Record<string, TimeoutChange['kind']>> = {
 /** The waits and failures whose figures a flag rests on. */
 const RESTS_ON: Readonly<Record<TimeoutFlagKind, readonly (WaitKind | FailureKind)[]>> = {
   'no-timeout': ['answer'],
-  'repeated-write': ['silence', 'reset'],
+  'repeated-write': UNANSWERED_KINDS,
   'no-reconnect': [],
   'deadline-not-passed': ['answer'],
   'inner-timeout': ['answer'],

@@ -13,7 +13,14 @@ import type {
   Timeouts,
   Wait,
 } from '../../timeouts/timeouts'
-import { FAILURE_KINDS, type FailureKind, LINK_WAIT_KINDS, WAIT_KINDS, type WaitKind } from '../../vocabulary/timeouts'
+import {
+  FAILURE_KINDS,
+  type FailureKind,
+  LINK_WAIT_KINDS,
+  UNANSWERED_KINDS,
+  WAIT_KINDS,
+  type WaitKind,
+} from '../../vocabulary/timeouts'
 import { type Cell, type Column, note, present, type Section, section, table } from '../document'
 import { duration } from '../words/numbers'
 import { attemptsText, flagNumbers, idleText, isLowerBound, linkText, userText, waitText } from './phrases'
@@ -165,7 +172,7 @@ function reactionRow(kind: FailureKind, call: CallTimeouts, { protocol }: LinkTi
       words[error ? 'pushback' : 'retryAfter'](isLongEnough, RETRY_AFTER_MS),
     total !== null && repeated_on.length > 0 && words.total(total, repeated_on),
     reaction.may_act_twice && words.mayActTwice,
-    call.kind === 'opaque' && (kind === 'reset' || kind === 'silence') && attempts! > 1 && words.opaqueRepeated,
+    call.kind === 'opaque' && UNANSWERED_KINDS.includes(kind) && attempts! > 1 && words.opaqueRepeated,
     fallbacks.length > 0 && words.fallbacks(fallbacks.map(callName)),
     exited && words.exited(exited),
     user && words.userGets(translated(userText(user))),
