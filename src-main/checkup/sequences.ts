@@ -22,7 +22,7 @@ import { dataKept, requestScopes, shortOutages } from './experiments/expectation
 import type { Written } from './experiments/metrics'
 import { type Experiment, judgedKeys, type TimedEntry } from './experiments/experiment'
 import { wholeSeconds } from './experiments/lengths'
-import { isStore } from './experiments/stores'
+import { mayBeStore } from './experiments/stores'
 import {
   CONFIRMATIONS,
   type Count,
@@ -78,7 +78,7 @@ const AGE_MS = 15_000
 
 const crashesStore = ({ experiment, basis }: RowProgress): boolean =>
   judgedKeys(experiment)?.fault === 'crash' &&
-  basis.plan.cluster.services.some((service) => service.name === experiment.service && isStore(service))
+  basis.plan.cluster.services.some((service) => service.name === experiment.service && mayBeStore(service))
 
 function withEarlier(
   row: RowProgress,

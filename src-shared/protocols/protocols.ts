@@ -32,6 +32,8 @@ export interface ProtocolTraits {
   title: string
   /** The called service is an application, which may call others for a call. Otherwise it is a store. */
   callsApplication: boolean
+  /** It calls an application, but stores speak it too, as etcd does. So the called service may keep data. */
+  isSpokenByStores: boolean
   /** how a call is named, and so which parameter of a fault chooses it: `POST /charges`, or `DELETE FROM jobs` */
   namedBy: 'route' | 'statement' | null
   /** Each answer has a `status` as in HTTP, and a fault can make one up. Otherwise an error has a code in `error`. */
@@ -44,6 +46,8 @@ export interface ProtocolTraits {
   statesDeadlines: boolean
   /** Pings still pass while one call of a connection gets no answer, so keepalive notices only a dead connection. */
   pingsBesideCalls: boolean
+  /** A caller gives up a call without closing its connection. */
+  cancelsCalls: boolean
   /** A client may hold a call back until it has a connection, as with `wait-for-ready` or server selection. */
   waitsForServer: boolean
   hasTransactions: boolean
@@ -75,12 +79,14 @@ export interface ProtocolTraits {
 const UNREAD: ProtocolTraits = {
   title: 'TCP',
   callsApplication: false,
+  isSpokenByStores: false,
   namedBy: null,
   hasStatuses: false,
   namesStatuses: false,
   sendsOnlyCalls: false,
   statesDeadlines: false,
   pingsBesideCalls: false,
+  cancelsCalls: false,
   waitsForServer: false,
   hasTransactions: false,
   dataIn: null,
@@ -122,6 +128,8 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
     title: 'gRPC',
     statesDeadlines: true,
     pingsBesideCalls: true,
+    cancelsCalls: true,
+    isSpokenByStores: true,
     waitsForServer: true,
     callsApplication: true,
     namedBy: 'route',

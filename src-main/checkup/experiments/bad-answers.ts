@@ -45,7 +45,8 @@ const deadConnections: Choice = (subject, seen) => {
     const usual = linkIn(seen.control, link)?.periods[0]
     const isPooled = usual === undefined || 2 * usual.connections <= (usual.calls ?? usual.requests)
     // An HTTP client that closes a connection when it gives up can't keep a dead one.
-    return linkIn(seen.control, link)?.feed === true || (isPooled && !linkDuring(silent, link)?.given_up)
+    const closes = Boolean(linkDuring(silent, link)?.given_up) && !traitsOf(protocolTo(subject, seen)).cancelsCalls
+    return linkIn(seen.control, link)?.feed === true || (isPooled && !closes)
   }
   if (!inUse(inbound, seen).some(mayKeepOne)) return null
   return {

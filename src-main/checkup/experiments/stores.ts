@@ -20,7 +20,7 @@ const RESTART_MS = 300
  */
 export const bounce: Family = (subject) => {
   const { name, speaks } = subject.service
-  if (subject.inbound.length === 0 || !isStore(subject.service) || traitsOf(speaks).dataIn === 'tables') return []
+  if (subject.inbound.length === 0 || !mayBeStore(subject.service) || traitsOf(speaks).dataIn === 'tables') return []
   const experiment: Experiment = {
     ...briefly(subject, 'restarts', 'crash'),
     name: say.bounces(name),
@@ -39,7 +39,7 @@ export const bounce: Family = (subject) => {
 export const powerCut: Family = (subject, seen) => {
   const { name, isContainer } = subject.service
   const writes = (subject.plan.workload.checks ?? []).flatMap(({ kind, each }) => (kind === 'effect' ? each! : []))
-  if (subject.inbound.length === 0 || !isStore(subject.service) || isContainer || writes.length === 0) return []
+  if (subject.inbound.length === 0 || !mayBeStore(subject.service) || isContainer || writes.length === 0) return []
   const hasKeptWrites = (down: Report): boolean =>
     !hasMissed([down], { metric: 'check' }) &&
     duringFault(down).some((one) => writes.includes(one.name) && 2 * one.good < one.total)
@@ -49,8 +49,10 @@ export const powerCut: Family = (subject, seen) => {
   return [{ ...cut, name: say.losesPower(name), kind: 'store-power-cut', after, expect: always }]
 }
 
-export const isStore = ({ speaks, control, hasPeers, isWorker }: PlanService): boolean =>
-  !isWorker && !hasPeers && control === 'signals' && !traitsOf(speaks).callsApplication
+export function mayBeStore({ speaks, control, hasPeers, isWorker }: PlanService): boolean {
+  const { callsApplication, isSpokenByStores } = traitsOf(speaks)
+  return !isWorker && !hasPeers && control === 'signals' && (!callsApplication || isSpokenByStores)
+}
 
 const briefly = (
   { service: { name }, inbound }: Subject,

@@ -70,6 +70,8 @@ it('a check-up treats a service as an application once its first run has shown g
   expect(after('redis')).toBe(examined)
   expect(idsOf(examined)).not.toContain('tally-deploy')
   expect(idsOf(after('grpc'))).toEqual(expect.arrayContaining(['tally-deploy', 'tally-throttled']))
+  expect(idsOf(examined)).toContain('tally-restarts')
+  expect(idsOf(after('grpc')), 'no id is lost').toEqual(expect.arrayContaining(idsOf(examined)))
   expect(after('grpc').text).toContain('"speaks": "grpc"')
   const studyOf = ({ text }) => ({ planText: text, seeds: [1], conditions: {} })
   expect(differencesOf(studyOf(examined), studyOf(after('grpc'))), 'it can continue').toEqual([])

@@ -124,6 +124,13 @@ it('connections die unless an HTTP client has shown that it closes them', () => 
   expect(chosen('cache-dead-connections')).not.toBeNull()
 })
 
+it('connections die although a gRPC client gives up calls, since it keeps its connection', () => {
+  const control = reportOf('none', {})
+  control.links!.find(({ link }) => link === 'api->payments')!.protocol = 'grpc'
+  const runs = new Map([['payments-silent', [reportOf('payments-silent', timingOut(1_000))]]])
+  expect(batteryOf(plan, { control, runs }).map(({ id }) => id)).toContain('payments-dead-connections')
+})
+
 describe('delays around a timeout', () => {
   const delaysFor = (shown: Record<string, Shown>) =>
     ['just-in-time', 'too-late'].map((kind) => chosen(`payments-${kind}`, shown)?.faults[0]![2])
