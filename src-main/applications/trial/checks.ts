@@ -10,7 +10,7 @@ import type { TrialSteps } from './steps'
 const say = message.declaredChecks.trial
 
 /**
- * A check that nobody has written gives at most a warning.
+ * A check that nobody has written gives at most a warning, and no step if it has nothing to read.
  * @returns whether no step failed
  */
 export async function tryChecks(
@@ -29,10 +29,12 @@ export async function tryChecks(
   }
   const readings = await takeCheckReadings(subjects, context, checks)
   if (steps.isAborted()) return false
-  const all = checks.map((check) => {
+  const all = checks.flatMap((check) => {
     const own = readings.filter(({ name }) => name === check.name)
     const step = outcomeOf(check, own)
-    const isExcused = !step.ok && check.kind === 'effect' && check.isImplied
+    const isImplied = check.kind === 'effect' && check.isImplied
+    if (isImplied && step.warning) return []
+    const isExcused = !step.ok && isImplied
     const asked = check.kind === 'one-call' ? `${check.call} (${check.link})` : textOf(check.asks)
     return { step: 'check' as const, request: `${check.name}: ${asked}`, ...step, ...(isExcused && WARNING) }
   })

@@ -4,6 +4,7 @@ import type { SettledRequest } from '@shared/run/records/operation'
 import type { Query } from '@shared/descriptions/checks/check'
 import type { NamedClient } from '@shared/descriptions/named/request'
 import { parseDescription } from '@shared/descriptions/parse'
+import { tryChecks } from '../../../src-main/applications/trial/checks'
 import { Questions } from '../../../src-main/checks/questions'
 import { takeCheckReadings } from '../../../src-main/checks/readings'
 import { Subjects } from '../../../src-main/checks/subjects'
@@ -42,6 +43,12 @@ async function runOf(text: string, reply: Reply) {
       const now = () => operations.at(-1)!.settled_ns + (performance.now() - beganMs) * 1e6
       const beganMs = performance.now()
       return new CheckWatch(subjects, { nodes, now, onBroken: () => undefined })
+    },
+    async tried() {
+      const steps: unknown[] = []
+      const trial = { report: (step) => steps.push(step), isAborted: () => false, lab: { hide: () => undefined } }
+      await tryChecks(trial as Parameters<typeof tryChecks>[0], workload.checks!, subjects, { nodes })
+      return steps
     },
     async check(isHalted = () => false) {
       const now = () => performance.now() * 1e6
@@ -190,6 +197,15 @@ it.each([
   )
   await run.send('post', 'comment', 'archive')
   expect(await run.check()).toMatchObject({ name: 'comment-stays', excused: 1 })
+})
+
+it.each([
+  ['warns of a written check', ORDERS, [{ warning: true }]],
+  ['leaves out a check that nobody has written', ORDERS.replace(/checks:[^]*/, ''), []],
+])('a trial %s if it has nothing to read', async (_, text, steps) => {
+  const run = await runOf(text, orders().reply)
+  await run.send('order', 'remove')
+  expect(await run.tried()).toMatchObject(steps)
 })
 
 it('stops at a 429 if nobody has written the check, which is unknown then', async () => {
