@@ -46,9 +46,9 @@ async function control(name, system) {
       return truth.is_optional || truth.no_wait ? [] : { system, truth, result, request, link: system.links.get(link) }
     })
   })
-  // All requests to a publisher share its connection to the broker.
-  const hasBroker = jobs.some(({ link }) => link.protocol === 'amqp')
-  const groups = [...Map.groupBy(jobs, ({ request }) => (hasBroker ? system.requests[request].to : request)).values()]
+  // In these systems, several requests to one service use the same link.
+  const sharesLinks = jobs.some(({ link }) => ['amqp', 'mongodb'].includes(link.protocol))
+  const groups = [...Map.groupBy(jobs, ({ request }) => (sharesLinks ? system.requests[request].to : request)).values()]
   await Promise.all(groups.map((group) => group.reduce((last, job) => last.then(() => tryCall(job)), sleep(0))))
   // The control measures times and attempts. The other facts of the truth follow from the services' own code.
   const figures = compareFigures(name, results, { longestMs, lateMs: 30 }).filter(
@@ -70,6 +70,8 @@ async function tryCall(job) {
   for (const kind of kinds.filter((kind) => link.fails(kind) && isKnown(kind) && (isFirst || kind !== 'connect'))) {
     // A good answer would fill the cache.
     if (!truth.is_cached) await warmUp(job)
+    // A monitor of MongoDB begins to watch its server 500 ms after it has connected.
+    if (kind === 'refused') await sleep(1_000)
     if (kind === 'idle') result.idle ??= await watchIdle(link)
     else if (kind === 'connect') call.waits.connect = await link.whileDeaf(() => watchConnecting(job))
     else if (kind === 'refused') call.waits.refused = await link.whileClosed(() => watchUser(job))
