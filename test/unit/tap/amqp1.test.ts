@@ -133,6 +133,13 @@ describe('AMQP 1.0', () =>
         yield up(unsigned(1e9, 4), frame(0, 'transfer', 0, 0).subarray(4), Buffer.from('005370d020000000', 'hex'))
         for (let count = 0; count < 100; count++) yield ['caller', piece]
       },
+      *'links whose names and addresses have 100 kB'() {
+        yield* OPENING.turns
+        for (let handle = 2; handle < 300; handle++) {
+          const long = `${handle}`.padEnd(1e5, 'x')
+          yield up(frame(0, 'attach', long, handle, false, null, null, null, listOf('target', long)))
+        }
+      },
     },
   }))
 
@@ -155,6 +162,16 @@ it('a delivery has the hash of its publish, whatever the broker adds and whereve
       expect(other!.message).not.toEqual(publish!.message)
     }),
   )
+})
+
+it.each([
+  ['numbers of 64 bits', ['801000000000000001', '801000000000000002'].map((hex) => Buffer.from(hex, 'hex'))],
+  ['long texts', ['1', '2'].map((end) => end.padStart(2_000))],
+])('two messages differ whose ids are %s that differ only at the end', (_name, ids) => {
+  const messages = ids.map((id: Field) => Buffer.concat([listOf('properties', id), data('')]))
+  const publishes = messages.flatMap((message, id) => transfer(0, 0, id, message, { isSettled: true }))
+  const { records } = play([amqp1], [...OPENING.turns, up(...publishes)])
+  expect(new Set(records.slice(-2).map(({ keyHash }) => keyHash)).size).toBe(2)
 })
 
 it('a message is transient only if its header and the declaration of its queue say so', () => {

@@ -37,6 +37,9 @@ for (const name of Object.keys(DESCRIPTORS) as TypeName[]) NAMES.set(name, name)
 const CODE = { described: 0, null: 0x40, true: 0x41, false: 0x42, uint: 0x70, list8: 0xc0, list32: 0xd0 } as const
 const SMALL_ULONG = 0x53
 const [STRING32, SYMBOL32] = [0xb1, 0xb3]
+const ULONG = 0x80
+/** Names and addresses are kept, and matched with patterns, so a text is cut off after this. */
+const TEXT_BYTES_MAX = 1_024
 
 /** What precedes the content of a value. */
 export interface Prefix {
@@ -105,13 +108,15 @@ export class Value {
   /** of a string or a symbol; undefined = it is of another type */
   get text(): string | undefined {
     const { code, start, end } = this.prefix
-    return [STRING32, SYMBOL32].includes(code | 0x10) ? this.bytes.toString('utf8', start, end) : undefined
+    const isText = [STRING32, SYMBOL32].includes(code | 0x10)
+    return isText ? this.bytes.toString('utf8', start, Math.min(end, start + TEXT_BYTES_MAX)) : undefined
   }
 
   /** A message's id may also be a number, a UUID or binary data. */
   get id(): string {
-    const { start, end } = this.prefix
-    return this.text ?? this.number?.toString() ?? this.bytes.toString('hex', start, end)
+    const { code, start, end } = this.prefix
+    if (code === ULONG) return this.bytes.readBigUInt64BE(start).toString()
+    return this.number?.toString() ?? this.bytes.toString(this.text === undefined ? 'hex' : 'utf8', start, end)
   }
 
   /** Returns the first fields of a list. One that is null is undefined, like those that the list leaves out. */
