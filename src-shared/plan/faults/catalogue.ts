@@ -78,10 +78,16 @@ function exampleOf(fault: Fault, parameters: readonly CatalogueParameter[]): str
     .map((parameter) => `, ${parameter.name}: ${valueFor(parameter)}`)
   const change = fault.membersChange({}, ['n6'])
   const target = change?.kind === 'change' && change.joins.includes('n6') ? ', target: n6' : EXAMPLE_TARGET[targets]
-  const isOnDatabase =
-    fault.hook !== null && !protocolsOf(fault.hook, defaultsOf(fault)).some((one) => traitsOf(one).callsApplication)
-  const ofServices = isOnDatabase ? ', target: web->db' : fault.needs.map((need) => SERVICE_TARGET[need]).find(Boolean)
+  const ofServices = storeTarget(fault) ?? fault.needs.map((need) => SERVICE_TARGET[need]).find(Boolean)
   return `{ id: ${kind}-1, at: 2s, for: 5s, fault: ${kind}${ofServices ?? target}${required.join('')} }`
+}
+
+/** Returns the target of a fault that acts only on the calls to a database, or only on those to a broker. */
+function storeTarget(fault: Fault): string | undefined {
+  if (fault.hook === null) return undefined
+  const traits = protocolsOf(fault.hook, defaultsOf(fault)).map(traitsOf)
+  if (traits.some(({ callsApplication }) => callsApplication)) return undefined
+  return `, target: web->${traits.every(({ dataIn }) => dataIn === 'queues') ? 'broker' : 'db'}`
 }
 
 /** Returns the value after `e.g.` in the help text, else the first accepted word, else the smallest value. */

@@ -20,7 +20,7 @@ describe('the catalogue of faults', () => {
     const head = HEAD.replace('nodes:', `system: ${systemFor(fault)}, nodes:`)
     const { problems } =
       systemFor(fault) === null
-        ? planOfContainers(example)
+        ? planOfContainers(example, ['broker-error', 'redelivery'].includes(fault) ? 'broker' : 'db')
         : parsePlan(`${head}timeline:\n  - ${example}\n`, noDescriptions)
     expect(problems.filter(({ severity }) => severity === 'error')).toEqual([])
   })

@@ -25,16 +25,16 @@ export function planOfShop(entry: string): ReturnType<typeof parsePlan> {
 }
 
 /** The same shop as a compose project in which `payments` is a local process. Its outline needs no Compose. */
-export function planOfContainers(entry: string): ReturnType<typeof parsePlan> {
+export function planOfContainers(entry: string, store = 'db'): ReturnType<typeof parsePlan> {
   const service = (name: string, calls: string[], more: object = { isContainer: true }) => ({
     ...{ name, calls, replicas: 1, speaks: 'http', control: 'signals', isLed: false },
     ...more,
   })
   const services = [
-    service('web', ['payments', 'db']),
+    service('web', ['payments', store]),
     service('payments', ['bank'], { replicas: 2 }),
     service('bank', []),
-    service('db', [], { isContainer: true, speaks: 'tcp' }),
+    service(store, [], { isContainer: true, speaks: 'tcp' }),
   ]
   const outline = { services, requests: [{ name: 'order', isRead: false, to: 'web' }] }
   const cluster = JSON.stringify({ system: './compose.yaml', outline })
