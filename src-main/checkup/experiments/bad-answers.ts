@@ -6,7 +6,7 @@ import type { Report } from '@shared/run/report'
 import { duringFault } from '../judged'
 import { CALLS_MIN, noAbandonedCalls, noEarlyRetries, noStorms } from './call-limits'
 import { callsTo, without } from './dependencies'
-import { areOnlyFeeds, beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn, protocolTo } from './earlier'
+import { areOnlyFeeds, beyond, firstRuns, hasMissed, inUse, linkDuring, linkIn, protocolTo, refusable } from './earlier'
 import { always } from './expectations'
 import {
   type Experiment,
@@ -139,7 +139,7 @@ const NAMES_OF_ERRORS: Partial<Record<DatabaseError | BrokerError, typeof say.de
  */
 const refusedStatements: Choice = (subject, seen) => {
   const { service, inbound } = subject
-  const read = inUse(inbound, seen).flatMap((link) => linkIn(seen.control, link)?.protocol ?? [])
+  const read = refusable(inUse(inbound, seen), seen).flatMap((link) => linkIn(seen.control, link)?.protocol ?? [])
   const { errorFault, transientError: error } = traitsOf(seen.control ? read[0] : service.speaks)
   if (error === null) return null
   const after = [`${service.name}-failing`]

@@ -23,6 +23,10 @@ export const linkDuring = (report: Report | undefined, link: string): LinkPeriod
 export const inUse = (links: readonly string[], { control }: EarlierResults): string[] =>
   links.filter((link) => !control?.unused_links?.includes(link))
 
+/** Returns the links without those to a broker on which a refusal would hit nothing. */
+export const refusable = (links: readonly string[], { control }: EarlierResults): string[] =>
+  links.filter((link) => !linkIn(control, link)?.unrefusable)
+
 /** Returns the protocol of the calls to a service, as the run without faults has seen it, or else as it is described. */
 export const protocolTo = ({ inbound, service }: Subject, { control }: EarlierResults): Speaks =>
   inbound.flatMap((link) => linkIn(control, link)?.protocol ?? [])[0] ?? service.speaks

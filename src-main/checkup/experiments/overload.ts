@@ -14,7 +14,7 @@ import { traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedPeriod } from '../judged'
 import { isWorker } from '../paths'
-import { firstRuns, hasNoRecovery, inUse, timeoutMsIn } from './earlier'
+import { firstRuns, hasNoRecovery, inUse, refusable, timeoutMsIn } from './earlier'
 import { always } from './expectations'
 import type { ExperimentFault, Experiment, EarlierResults } from './experiment'
 import { BELOW, delayOfAnswers, roundToTens } from './timeouts'
@@ -76,7 +76,7 @@ function withErrors(plan: Plan, factor: number, seen: EarlierResults): Experimen
   const traitsOn = (link: string) =>
     traitsOf(plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!.speaks)
   const kindOn = (link: string): string => (traitsOn(link).hasStatuses ? 'failing' : 'errors')
-  const { links, after } = lastLinks(countedLinks(plan.cluster), kindOn, plan, seen)
+  const { links, after } = lastLinks(refusable(countedLinks(plan.cluster), seen), kindOn, plan, seen)
   const id = 'spike-with-errors'
   const errors = links.map((target, at): ExperimentFault => ({
     id: `${id}-${at + 1}`,

@@ -55,6 +55,7 @@ export function judgeLinks(
       ...protocolFields(seen.protocol),
       ...unreadFieldsOf(seen.traffic),
       ...(seen.isFeed && { feed: true as const }),
+      ...(seen.isUnrefusable && { unrefusable: true as const }),
       used_by: usedBy,
       ...(seen.background.routes.length > 0 && { background: seen.background.routes }),
       periods: periods.map((period) => {

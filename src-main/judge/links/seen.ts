@@ -46,6 +46,8 @@ export interface SeenLink {
   traffic: TimedTraffic[]
   /** the called service sent data by itself while no fault was in force, as on a subscription */
   isFeed: boolean
+  /** it leads to a broker, and no call for a user was a publish that a fault can refuse */
+  isUnrefusable: boolean
   /** times in which attempts to connect never reached the lab */
   blind: (Interval & { why: NonNullable<LinkPeriod['unseen']> })[]
 }
@@ -84,6 +86,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
         statements: new Map<string, number[]>(),
         protocols: new Map<ProtocolName, number>(),
         pushes: new Pushes(),
+        hasRefusable: false,
       }
       return [link, { ...times, ...others, clocks, isBackground: backgroundTest(clocks, presence) }]
     }),
@@ -107,6 +110,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
     if (request !== undefined && !call.isLogin && !isNotice) {
       own.all.push(atMs)
       if (call.isPushed) own.pushed.push(atMs)
+      own.hasRefusable ||= atMs >= 0 && isRefusablePublish(call)
       if (traitsOf(protocol).namedBy === 'statement') addTo(own.statements, request, atMs)
     }
     const isFailure = request !== undefined && (ending === 'cut' || isErrorAnswer(call)) && !isNotice
@@ -149,6 +153,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       unusual,
       traffic,
       isFeed: pushes.unasked(isCalm).filter(isUnderLoad).length >= PUSHES_MIN,
+      isUnrefusable: traitsOf(protocol).errorFault === 'broker-error' && !own.hasRefusable,
       blind: [
         ...timesDown(called, around.spans).map((interval) => ({ ...interval, why: 'refused' as const })),
         ...timesCut(caller, called, around, run.horizonMs),
@@ -171,6 +176,9 @@ export function subscriptionTest({ calls }: TimedRun): (call: TimedCall) => bool
   }
   return (call) => call.kind === 'opaque' && call.fault === undefined && names.has(nameOf(call))
 }
+
+const isRefusablePublish = ({ kind, message, transaction }: TimedCall): boolean =>
+  kind === 'write' && message !== undefined && !message.isUnrefusable && transaction === undefined
 
 /** Of a call without an answer, the lab knows only that it has passed it on. */
 function wasDelivered(call: TimedCall): boolean {

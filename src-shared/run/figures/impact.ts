@@ -86,6 +86,8 @@ export interface LinkResult extends UnreadFields {
   protocol?: Exclude<ProtocolName, 'http'>
   /** the called service sends data on it without being asked, as on a subscription. Any request may depend on that */
   feed?: true
+  /** it leads to a broker, but carried no publish that `broker-error` can refuse, as when the caller only consumes */
+  unrefusable?: true
   /** the requests that caused its calls in the baseline; null = that is not known, so all requests count */
   used_by: string[] | null
   /** the routes that the caller calls on its own clock, such as `GET /health`; absent = none were found */

@@ -29,6 +29,7 @@ interface Shown {
   unused?: string[]
   /** calls in the baseline */
   usual?: Record<string, number>
+  facts?: Record<string, Partial<LinkResult>>
 }
 
 function reportOf(id: string, shown: Shown): Report {
@@ -46,7 +47,7 @@ function reportOf(id: string, shown: Shown): Report {
     expectations: missed.map((one) => ({ fault: id, held: false, ...one })),
     impact: periods(impactOf(requests), impactOf({})),
     links: Object.entries(USUAL).map(([link, { calls, ...rest }]) => ({
-      ...{ link, ...rest },
+      ...{ link, ...rest, ...shown.facts?.[link] },
       periods: periods(links[link] ?? {}, {
         calls: fewer[link] ?? calls,
         connections: 0,
@@ -116,6 +117,20 @@ describe('bad answers', () => {
     expect([limitOf('calls', 'api->db'), limitOf('connections', 'api->db')]).toEqual([7.5, 7.5])
     expect(limitOf('calls', 'api->cache')).toBeUndefined()
   })
+})
+
+it('a broker refuses messages only if it gets some that it can refuse, also in a spike', () => {
+  const asBroker = (facts: Partial<LinkResult>) => ({
+    'no-fault': { facts: { 'api->db': { protocol: 'amqp' as const, ...facts } } },
+  })
+  const control = reportOf('no-fault', asBroker({})['no-fault'])
+  const planned = batteryOf(plan, { control, runs: new Map() }).find(({ id }) => id === 'db-errors')!
+  expect(planned.entries[0]!.keys).toMatchObject({ fault: 'broker-error', error: 'nack' })
+  const shown = asBroker({ unrefusable: true })
+  expect(chosen('db-errors', shown)).toBeNull()
+  const { experiment, faults } = chosen('spike-with-errors', shown)!
+  expect(faults.map(([, target]) => target)).toEqual(['users', 'api->payments', 'api->cache'])
+  expect(experiment.after).not.toContain('db-errors')
 })
 
 it('connections die unless an HTTP client has shown that it closes them', () => {

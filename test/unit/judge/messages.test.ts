@@ -42,6 +42,15 @@ it('a publish without confirms counts as a call, and a notice of the broker only
   expect(JSON.stringify(callsSection(model))).not.toContain('statement')
 })
 
+it.each([
+  ['a publish', undefined, publish({ message: { hash: 'a' } })],
+  ['a publish of AMQP 1.0', true, publish({ message: { hash: 'a', isUnrefusable: true } })],
+  ['a publish in a transaction', true, publish({ message: { hash: 'a' }, transaction: 1 })],
+  ['a delivery', true, delivery({ message: { hash: 'a' } })],
+])('a link with %s has `unrefusable: %s`', (_name, unrefusable, one) => {
+  expect(judged(one).model.report.links![0]!.unrefusable).toBe(unrefusable)
+})
+
 it('the live view takes its times and give-ups only from the calls on which the caller has waited', () => {
   const usual = plan()
   const services = [service('web', ['broker']), service('broker', [], 'amqp')]
