@@ -5,8 +5,8 @@
  * so all statements of a link get connection 0 and transaction 0: each belongs to the next `COMMIT` on its link.
  */
 import type { Attempt, SeenCall } from '@shared/run/records/attempt'
-import type { CallFacts, CallKind, LinkCall } from '@shared/run/records/calls'
-import { type ProtocolName, traitsOf } from '@shared/protocols/protocols'
+import type { CallFacts, LinkCall } from '@shared/run/records/calls'
+import { type CallKind, type ProtocolName, traitsOf } from '@shared/protocols/protocols'
 import { transactionStepOf } from '@shared/run/records/transactions'
 
 type StoredCall = Partial<CallFacts> & Pick<LinkCall, 'isChanging' | 'isLogin'>

@@ -11,6 +11,16 @@ export type ProtocolName = (typeof PROTOCOLS)[number]
 export const SPEAKS = [...PROTOCOLS, 'tcp'] as const
 export type Speaks = (typeof SPEAKS)[number]
 
+/**
+ * - `read`: it asks for data. So does a `SELECT` that calls a function, whatever that does.
+ * - `write`: it asks for a change.
+ * - `opaque`: the protocol doesn't say which of the two it is, as with gRPC. Only its effects do.
+ * - `transaction`: it begins or ends one.
+ * - `housekeeping`: it works only on the connection or the server, as a login, a ping or a setting does.
+ * - `delivery`: it hands the caller work as soon as there is some, so its duration says nothing about the service.
+ */
+export type CallKind = 'read' | 'write' | 'opaque' | 'transaction' | 'housekeeping' | 'delivery'
+
 /** Each protocol has its own code for these. `too-many-connections` refuses a login, and the others fail a statement. */
 export const DATABASE_ERRORS = [
   'deadlock',

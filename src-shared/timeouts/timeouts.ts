@@ -2,9 +2,8 @@
  * The timeouts and retries of a system, as they were measured: `timeouts` in `report.json`. A figure that was not
  * measured is absent. A wait whose `ms` is null was measured, and no timeout was seen.
  */
-import type { CallKind } from '../run/records/calls'
 import type { Text } from '../languages/text'
-import { type ProtocolName, traitsOf } from '../protocols/protocols'
+import { type CallKind, type ProtocolName, traitsOf } from '../protocols/protocols'
 import type { UnreadFields } from '../protocols/unread'
 import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
 import type { SlowOutcome, TimeoutAdvice, ValuePlace } from './advice'

@@ -4,8 +4,8 @@
  * A protocol only reads. `../call-filter.ts` records the calls, and applies faults.
  */
 import type { CallError } from '@shared/plan/faults/call-hook'
-import type { CallKind, Fingerprint, MessageFacts } from '@shared/run/records/calls'
-import type { ProtocolName, ProtocolTraits } from '@shared/protocols/protocols'
+import type { Fingerprint, MessageFacts } from '@shared/run/records/calls'
+import type { CallKind, ProtocolName, ProtocolTraits } from '@shared/protocols/protocols'
 import type { TransactionStep } from '@shared/run/records/transactions'
 
 /** @typeParam R may carry what the protocol has to remember about a request */

@@ -3,7 +3,7 @@
  * such as `web->payments`, and covers all their replicas. Times are ns since the run's origin.
  */
 
-import type { ProtocolName } from '../../protocols/protocols'
+import type { CallKind, ProtocolName } from '../../protocols/protocols'
 import type { UnreadName, UnreadReason } from '../../protocols/unread'
 import type { MessageRisk } from '../../vocabulary/call-by-call'
 import type { TransactionStep } from './transactions'
@@ -17,16 +17,6 @@ import type { TransactionStep } from './transactions'
  * - `sent`: no answer is due, as for a message that is published without confirms. Nothing says that it has arrived.
  */
 export type CallEnding = 'answered' | 'injected' | 'given-up' | 'cut' | 'open' | 'sent'
-
-/**
- * - `read`: it asks for data. So does a `SELECT` that calls a function, whatever that does.
- * - `write`: it asks for a change.
- * - `opaque`: the protocol doesn't say which of the two it is, as with gRPC. Only its effects do.
- * - `transaction`: it begins or ends one.
- * - `housekeeping`: it works only on the connection or the server, as a login, a ping or a setting does.
- * - `delivery`: it hands the caller work as soon as there is some, so its duration says nothing about the service.
- */
-export type CallKind = 'read' | 'write' | 'opaque' | 'transaction' | 'housekeeping' | 'delivery'
 
 /** What every protocol says about a call. */
 export interface CallFacts {

@@ -1,6 +1,6 @@
 /** Names a command of Redis by its verb and the pattern of its first key: `SET order:17 …` becomes `SET order:*`. */
 import { keyPattern } from '@shared/call-by-call/data/key-pattern'
-import type { CallKind } from '@shared/run/records/calls'
+import type { CallKind } from '@shared/protocols/protocols'
 
 export interface Command {
   /** in capitals, with the subcommand if it has one: `GET`, `CLIENT REPLY` */
