@@ -27,7 +27,7 @@ function changed(place: string, count: number, expected: number, values: Values)
   if (values === null) return `${place} has changed${often}`
   const { from, to, usual } = values
   const went = `${place} went from ${from} to ${to}`
-  if (usual !== undefined && usual !== to) return `${went}, and goes to ${usual} without the fault`
+  if (usual !== undefined && usual !== to) return `${went} (${usual} without the fault)`
   return often ? `${went} and has changed${often}` : went
 }
 

@@ -17,7 +17,7 @@ function changed(place: string, count: number, expected: number, values: en.Valu
   if (values === null) return `${place} ${often || '已经变化'}`
   const { from, to, usual } = values
   const went = `${place} 从 ${from} 变为 ${to}`
-  if (usual !== undefined && usual !== to) return `${went}，而没有故障时会变为 ${usual}`
+  if (usual !== undefined && usual !== to) return `${went}（没有故障时为 ${usual}）`
   return often ? `${went}，${often}` : went
 }
 

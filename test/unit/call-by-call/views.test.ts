@@ -145,7 +145,7 @@ describe('the judge', async () => {
     const twice = (views: object) => sent(200, [lostAnswer(debit), debit], {}, views)
     const run = new Run().learns('pay', sent(200, [debit], {}, await viewed({ balance: 100 }, { balance: 70 })))
     const { evidence } = run.confirms(twice(await viewed({ balance: 100 }, { balance: 40 }))).judged()
-    expect(evidence).toContain('balance in the answer to page went from 100 to 40, and goes to 70 without the fault')
+    expect(evidence).toContain('balance in the answer to page went from 100 to 40 (70 without the fault)')
   })
 
   it('calls a write inconclusive if nothing shows it, and says what would help', () => {

@@ -43,7 +43,7 @@ describe('a write that is made twice', () => {
       .judged()
     expect(findings).toMatchObject([{ kind: 'done-twice', certainty: 'fact' }])
     expect(findings[0]!.differences).toMatchObject([{ column: 'balance', values: { from: 100, to: 40, usual: 70 } }])
-    expect(evidence).toContain('accounts.balance went from 100 to 40, and goes to 70 without the fault')
+    expect(evidence).toContain('accounts.balance went from 100 to 40 (70 without the fault)')
   })
 
   it('is fine if it sets the same value again', () => {
@@ -92,7 +92,7 @@ describe('a write that is made twice', () => {
       wrote(500, [lostAnswer(work)], column('accounts.balance', 70, 40)),
       wrote(200, [work], column('accounts.balance', 40, 10)),
     )
-    expect(run.judged().evidence).toContain('went from 70 to 10, and goes to 40 without the fault')
+    expect(run.judged().evidence).toContain('went from 70 to 10 (40 without the fault)')
   })
 
   it('names the column that would hide it, if only snapshots are compared', () => {
@@ -111,7 +111,7 @@ describe('a counter that goes up twice', () => {
     expect(findings).toEqual([])
     expect(questions).toMatchObject([{ entry: { finding: 'done-twice', effect: 'pages.revision' } }])
     expect(translated(questions![0]!.question)).toContain('Does it matter if pages.revision goes up twice for one pay?')
-    expect(translated(questions![0]!.evidence)).toContain('went from 4 to 6, and goes to 5')
+    expect(translated(questions![0]!.evidence)).toContain('went from 4 to 6 (5 without the fault)')
   })
 
   it('is asked about only once', () => {
