@@ -34,13 +34,21 @@ function requestHtml({ title, toMs, rows }: Waterfall): Markup {
   )
   const drawn = rows.map((row) => {
     const remarks = markup`<small class="${row.outlastsAtMs === null ? 'remark' : 'outlasts'}">${grammar.clauses(row.remarks)}</small>`
-    return markup`<tr><td class="call"><div><span aria-hidden="true">${indentOf(row)}</span><span>${row.to} <code title="${row.call}">${shortened(row.call, CALL_COLUMNS_MAX)}</code></span></div></td><td class="bars"><svg aria-hidden="true">${grid}${barsSvg(row, toMs)}</svg></td><td><span>${row.timeout}</span> ${remarks}</td><td>${row.user}</td></tr>`
+    return markup`<tr><td class="call"><div><span aria-hidden="true">${indentOf(row)}</span><span>${row.to} <code title="${row.call}">${fitted(row.call, CALL_COLUMNS_MAX)}</code></span></div></td><td class="bars"><svg aria-hidden="true">${grid}${barsSvg(row, toMs)}</svg></td><td><span>${row.timeout}</span> ${remarks}</td><td>${row.user}</td></tr>`
   })
   return markup`<tbody><tr><th scope="rowgroup">${title}</th><td class="bars"><svg aria-hidden="true">${labels}</svg></td><td></td><td></td></tr>
 ${drawn}</tbody>`
 }
 
 const indentOf = ({ depth }: WaterfallRow): string => (depth === 0 ? '' : `${'  '.repeat(depth - 1)}└ `)
+
+/** Shortens a name. A path loses its start, because its end tells calls apart: `GRPC …Service/Charge`. */
+function fitted(name: string, columns: number): string {
+  const [, head, path] = /^(.*?\b[A-Z]+ )(\/[!-~]*)$/.exec(name) ?? []
+  const kept = columns - widthOf(head ?? '') - 1
+  const isPathCut = path !== undefined && widthOf(name) > columns && kept > 0
+  return isPathCut ? `${head}…${path.slice(-kept)}` : shortened(name, columns)
+}
 
 const percent = (value: number): string => `${value.toFixed(2)}%`
 
@@ -89,7 +97,7 @@ export function waterfallLines(waterfalls: readonly Waterfall[], width = 120, li
   const nameColumns = Math.min(widest(names), within(NAME_COLUMNS, room - BAR_COLUMNS.min))
   const columns = within(BAR_COLUMNS, room - nameColumns)
   const line = (name: string, bars: string, note = ''): string =>
-    `${padded(shortened(name, nameColumns), nameColumns)}  ${bars}  ${note}`.trimEnd()
+    `${padded(fitted(name, nameColumns), nameColumns)}  ${bars}  ${note}`.trimEnd()
   const axis = (toMs: number): string => {
     const end = duration(Number(toMs.toPrecision(2)))
     return `${padded('0', columns - widthOf(end))}${end}`

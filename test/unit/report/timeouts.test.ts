@@ -120,6 +120,12 @@ describe('a waterfall', () => {
     `)
   })
 
+  it('keeps the end of a long path, which names the method', () => {
+    const [waterfall] = waterfallsOf(layered)
+    const rows = [{ ...waterfall!.rows[0]!, call: 'GRPC /emojivoto.v1.EmojiService/FindByShortcode' }]
+    expect(waterfallLines([{ ...waterfall!, rows }])[1]).toContain('web->api GRPC …mojiService/FindByShortcode  █')
+  })
+
   it('draws the fallback of a fallback after both, and one that follows only an error from the start', () => {
     const leadingTo = (name: string) => tries(1, 0, { fallbacks: [{ link: name, call: 'GET /item' }] })
     const links = [
