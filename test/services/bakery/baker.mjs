@@ -28,4 +28,4 @@ await stayConnected(async (connection) => {
     await channel.consume(queue, take, { noAck: queue === 'automatic' })
   }
 }, RECONNECTS !== 'false')
-console.log('baking')
+process.stdout.write('baking\n')

@@ -1,6 +1,5 @@
 /** Says what a SQL statement does, and so with which errors a real server can answer it. */
-import type { CallKind } from '@shared/protocols/protocols'
-import type { DatabaseError } from '@shared/protocols/protocols'
+import type { CallKind, DatabaseError } from '@shared/protocols/protocols'
 import { type Dialect, wordSet } from './tokens'
 
 /**
