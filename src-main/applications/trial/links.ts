@@ -72,7 +72,9 @@ export async function checkLinks(trial: RunningTrial, callers: readonly Service[
   for (const name of rememberProtocols(trial.options, trial.useSinceStart))
     if (!trial.options.description.compose)
       trial.report({ step: 'links', node: name, answer: say.speaksGrpc(name), ok: true, remedy: say.writeSpeaks(name) })
-  for (const step of unreadSteps(trial, links)) trial.report(step)
+  // The description itself says that a host at an `https://` address uses TLS, and that is not the caller's choice.
+  const unexplained = links.filter(({ call }) => !services.find(({ name }) => name === call.to)!.at?.isTls)
+  for (const step of unreadSteps(trial, unexplained)) trial.report(step)
 }
 
 /** Says what each link carries that the tap can't read. The links of a survey pass no tap, so the bridge has read them. */

@@ -17,7 +17,7 @@ const PROTOCOLS = {
 } satisfies Record<UnreadProtocol, string>
 
 const TLS_OFF: Record<string, string> = {
-  http: 'use `http://` in place of `https://`',
+  http: 'call a server of your own with `http://`, and replace a third party with canned answers',
   grpc: 'use insecure credentials in the caller and in the server',
   postgresql: 'set `sslmode=disable` in the caller',
   mysql: 'set `tls=false` or `sslMode=DISABLED` in the caller, as its driver names it',

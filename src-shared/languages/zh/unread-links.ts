@@ -17,7 +17,7 @@ const PROTOCOLS = {
 } satisfies Record<UnreadProtocol, string>
 
 const TLS_OFF: Record<string, string> = {
-  http: '把 `https://` 改为 `http://`',
+  http: '用 `http://` 调用自己的服务器，第三方服务则换成预设响应',
   grpc: '让调用方和服务端都使用不加密（insecure）的凭据',
   postgresql: '在调用方设置 `sslmode=disable`',
   mysql: '在调用方设置 `tls=false` 或 `sslMode=DISABLED`（名称取决于驱动）',
