@@ -143,6 +143,7 @@ export class Containers {
       spec,
       nowNs: () => cluster.clock.nowNs(),
       isSystemUp: () => cluster.isUp,
+      isClosing: () => this.isClosing,
       beforeStart: () => this.applyValues(node, container),
       onStarted: () => links.nodeStarted(node).catch(failed),
       onFailure: (why) => cluster.note('error', why),

@@ -40,6 +40,8 @@ export interface ContainerSetting {
   nowNs(): number
   /** Whether the first start of the whole system is over. */
   isSystemUp(): boolean
+  /** Whether the lab has begun to end. */
+  isClosing(this: void): boolean
   /** It is about to start, and may be replaced until this resolves. */
   beforeStart(): Promise<void>
   /** It runs now. The next command waits for this. */
@@ -95,9 +97,7 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     this.output = new NewLines(logFile)
     this.commands = before?.commands ?? Promise.resolve()
     // A restart under load must not wait for other containers.
-    const inTurn = (): Promise<void> =>
-      container.watch.engine.inTurn(async () => (this.isEnding ? undefined : this.start()))
-    this.enqueue('start', setting.isSystemUp() ? () => this.start() : inTurn)
+    this.enqueue('start', setting.isSystemUp() ? () => this.start() : () => this.startInTurn())
   }
 
   get isEnding(): boolean {
@@ -170,6 +170,18 @@ export class RunningContainer extends EventEmitter implements WatchedNode {
     const { watch } = container
     const why = watch.failed(error, (reason) => say.engine.refused(watch.engine.name, action, node, reason))
     if (why !== null) this.refusal = { atNs: nowNs(), why }
+  }
+
+  /** If the lab ends before its turn, it counts as killed, so that nobody waits for its exit. */
+  private startInTurn(): Promise<void> {
+    const { container, isClosing, nowNs } = this.setting
+    return container.watch.engine.inTurn(async () => {
+      if (this.isEnding) return
+      if (!isClosing()) return this.start()
+      const atNs = (this.killedNs = nowNs())
+      this.begin(atNs)
+      this.end(KILLED, { atNs, wasSignalled: true, isOutOfMemory: false })
+    })
   }
 
   private async start(): Promise<void> {
