@@ -61,5 +61,7 @@ function filesOf(context: PlaceholderContext, node: string): [name: string, text
     const text = filledTextFor(by, context, node)
     return text === null ? [] : [[name, text]]
   })
-  return [...files, ...cannedFiles(context, node), ...Object.entries(context.madeFiles?.() ?? {})]
+  const made = Object.entries(context.madeFiles?.() ?? {})
+  // A part's own file takes precedence over a made one of the same name.
+  return [...new Map([...made, ...files, ...cannedFiles(context, node)])]
 }

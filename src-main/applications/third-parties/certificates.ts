@@ -1,4 +1,4 @@
-/** Makes the certificates of stand-ins. Their authority exists for one run, and no key leaves the memory of this process. */
+/** Makes the certificates of stand-ins and parts. Their authority exists for one run, and its key never leaves the memory. */
 import 'reflect-metadata'
 import { KeyObject } from 'node:crypto'
 import { isIP } from 'node:net'
