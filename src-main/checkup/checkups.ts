@@ -11,6 +11,7 @@ import { batteryOf } from './battery'
 import { ROUNDS } from './confirmation'
 import { CheckupDesign, type Examined } from './design'
 import { judgedKeys } from './experiments/experiment'
+import { withProtocolFor } from './seen-protocols'
 import type { Store } from '../store/store'
 import { powerCutRefusal } from '../faults/power-cut'
 import { systemsFrom } from '../applications/loading/read-system'
@@ -36,11 +37,22 @@ export async function examineSystem(chosen: CheckupSubject, folder: string, data
   const subject = { ...chosen, system: wholeReference(chosen.system, folder) }
   const systems = systemsFrom(folder)
   const { text, plan } = checkedPlan(checkupPlanText(chosen, folder), folder)
-  const ids = batteryOf(plan).map(({ id }) => id)
-  const idle = subject.only.find((pattern) => !ids.some((id) => isSelected(id, pattern)))
-  if (idle !== undefined) throw new FaultlineError('usage', errors.nothingSelected(idle), errors.experiments(ids))
+  const examined = { subject, text, plan, systems, refusals: {} }
+  refuseIdlePattern(examined)
   const refusal = await powerCutRefusal(data.root)
-  return { subject, text, plan, systems, refusals: refusal === null ? {} : { 'power-cut': refusal } }
+  return refusal === null ? examined : { ...examined, refusals: { 'power-cut': refusal } }
+}
+
+/** The same pattern may work on a computer that has seen a service speak gRPC. The error then says so. */
+function refuseIdlePattern(examined: Examined): void {
+  const idsOf = ({ plan }: Examined): string[] => batteryOf(plan).map(({ id }) => id)
+  const ids = idsOf(examined)
+  const idle = examined.subject.only.find((pattern) => !ids.some((id) => isSelected(id, pattern)))
+  if (idle === undefined) return
+  const needsGrpc = idsOf(withProtocolFor(examined, () => true)).some((id) => isSelected(id, idle))
+  const known = errors.experiments(ids)
+  const remedy = needsGrpc ? message.grammar.sentences([known, errors.ifGrpc]) : known
+  throw new FaultlineError('usage', errors.nothingSelected(idle), remedy)
 }
 
 /** Returns the plan that the experiments share, before it is checked. @throws as `examineSystem` */

@@ -42,6 +42,8 @@ export interface Examined {
   /** the base of all plans (`basePlan`), with the values of `subject.set` */
   text: string
   plan: Plan
+  /** as it was until the first run showed what a service speaks; absent = it has not changed */
+  formerPlan?: Plan
   systems: Systems
   /** the kinds of fault that can't be injected on this computer, with the reason */
   refusals: Readonly<Record<string, Text>>
@@ -126,8 +128,8 @@ function settled(sources: Sources): Battery {
 }
 
 function rowsOf(seen: EarlierResults, sources: Sources): Battery {
-  const { text, plan, systems, subject, isStrict } = sources.examined
-  const { experiments, probe, gone, asked } = selectExperiments(plan, subject.only, seen)
+  const { text, plan, formerPlan, systems, subject, isStrict } = sources.examined
+  const { experiments, probe, gone, asked } = selectExperiments(plan, subject.only, seen, formerPlan)
   const description = descriptionFor(plan, systems)
   const promises = promisesOf(description)
   const shortest = { text, plan, description, isStrict, control: seen.control, faultMs: shortestFaultMs(promises) }

@@ -1,4 +1,5 @@
 /** The run without a fault may show that a service is a gRPC server. The experiments then treat it as an application. */
+import type { Service } from '@shared/descriptions/description'
 import { descriptionFor, type Systems } from '@shared/descriptions/in-plan'
 import { SEEN_PROTOCOL, withSeenProtocol } from '@shared/descriptions/seen-protocols'
 import { parsePlan } from '@shared/plan/parse'
@@ -10,19 +11,24 @@ import type { Examined } from './progress'
 
 /** Returns the same object if that run has shown nothing new. */
 export function withProtocolsOf(control: Report | undefined, examined: Examined): Examined {
-  const before = descriptionFor(examined.plan, examined.systems)
-  if (!control?.links || !before) return examined
+  if (!control?.links) return examined
   const used = control.links.filter(({ link }) => !control.unused_links?.includes(link))
-  const description = withSeenProtocol(before, ({ name }) => {
+  return withProtocolFor(examined, ({ name }) => {
     const inbound = used.filter(({ link }) => endsOf(link)[1] === name)
     return inbound.length > 0 && inbound.every(({ protocol, unread }) => protocol === SEEN_PROTOCOL && !unread)
   })
-  if (description === before) return examined
+}
+
+/** Gives `SEEN_PROTOCOL` to the chosen services, unless their protocol is settled. */
+export function withProtocolFor(examined: Examined, isChosen: (service: Service) => boolean): Examined {
+  const before = descriptionFor(examined.plan, examined.systems)
+  const description = before && withSeenProtocol(before, isChosen)
+  if (!description || description === before) return examined
   const systems: Systems = (reference) => {
     const found = examined.systems(reference)
     return found && 'description' in found && found.description === before ? { ...found, description } : found
   }
   const outline = outlineText(outlineOfSystem(description))
   const text = applyEdits(examined.text, [(now) => setValue(now, 'cluster.outline', outline)])
-  return { ...examined, text, systems, plan: parsePlan(text, systems).plan! }
+  return { ...examined, text, systems, plan: parsePlan(text, systems).plan!, formerPlan: examined.plan }
 }

@@ -19,9 +19,19 @@ export interface ExperimentSelection {
   asked: Experiment[]
 }
 
-/** @param only patterns for ids; empty = all */
-export function selectExperiments(plan: Plan, only: readonly string[], seen: EarlierResults): ExperimentSelection {
-  const announced = batteryOf(plan)
+/**
+ * @param only patterns for ids; empty = all
+ * @param formerPlan its experiments were announced too
+ */
+export function selectExperiments(
+  plan: Plan,
+  only: readonly string[],
+  seen: EarlierResults,
+  formerPlan?: Plan,
+): ExperimentSelection {
+  const own = batteryOf(plan)
+  const former = formerPlan ? batteryOf(formerPlan) : []
+  const announced = [...own, ...former.filter(({ id }) => !own.some((one) => one.id === id))]
   const battery = batteryOf(plan, seen)
   // What has run for the sake of an experiment keeps its row, even if that experiment is gone.
   const known = [...announced, ...battery]

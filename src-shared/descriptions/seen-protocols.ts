@@ -5,12 +5,12 @@ import { type Description, namedRequestsOf, type Service } from './description'
 /** A store needs no such step, since the tap recognizes its connections, and it is a store with `tcp` too. */
 export const SEEN_PROTOCOL = 'grpc' satisfies Speaks
 
-/** Returns the services whose `speaks` is only a guess. */
+/** Returns the services whose `speaks` is only a guess. A part says it in its own file. */
 export function servicesWithoutProtocol(description: Description): Service[] {
   const asked = namedRequestsOf(description).map(({ to }) => to)
   return description.services.filter(
-    ({ name, kind, canned, hasWrittenSpeaks }) =>
-      kind === 'server' && !canned && !hasWrittenSpeaks && !asked.includes(name),
+    ({ name, kind, part, canned, hasWrittenSpeaks }) =>
+      kind === 'server' && !part && !canned && !hasWrittenSpeaks && !asked.includes(name),
   )
 }
 

@@ -267,6 +267,7 @@ export const checkups = {
   errors: {
     nothingSelected: (pattern: string) => `--only ${pattern} selects no experiment.`,
     experiments: (ids: string[]) => `The experiments are ${listed(ids)}.`,
+    ifGrpc: 'A gRPC server gets more of them. If a service is one, add speaks: grpc to it.',
     notFound: (id: string) => `There is no check-up ${id}.`,
     cutOff: (id: string) => `The check-up ${id} is in progress, or was cut off.`,
     continue: 'Start the same check-up again to continue it.',

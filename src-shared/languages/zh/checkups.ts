@@ -231,6 +231,7 @@ export const checkups: typeof en.checkups = {
   errors: {
     nothingSelected: (pattern) => `--only ${pattern} 没有选中任何实验。`,
     experiments: (ids) => `可选的实验：${listed(ids)}。`,
+    ifGrpc: 'gRPC 服务器会有更多实验。如果某个服务是 gRPC 服务器，请为它加上 speaks: grpc。',
     notFound: (id) => `没有体检 ${id}。`,
     cutOff: (id) => `体检 ${id} 正在进行，或已中断。`,
     continue: '再次开始同样的体检即可继续。',

@@ -6,6 +6,8 @@ import { parseSystem } from '../../../src-main/applications/loading/read-system'
 import { rememberProtocols } from '../../../src-main/applications/loading/seen-protocols'
 import { batteryOf } from '../../../src-main/checkup/battery'
 import { examineSystem } from '../../../src-main/checkup/checkups'
+import { NOTHING_SEEN } from '../../../src-main/checkup/experiments/experiment'
+import { selectExperiments } from '../../../src-main/checkup/selection'
 import { withProtocolsOf } from '../../../src-main/checkup/seen-protocols'
 import { LinkUse } from '../../../src-main/cluster/link-use'
 import { dataFolder } from '../../../src-main/lab/processes/paths'
@@ -57,14 +59,42 @@ it('what a description says stays', () => {
   expect(speaksIn(textOf('run: node tally.js, speaks: tcp'))).toBe('tcp')
 })
 
+it('a part stays what its file says', () => {
+  expect(see(textOf('use: kafka'), ['grpc'])).toEqual([])
+  expect(speaksIn(textOf('use: kafka'))).toBe('tcp')
+})
+
 it('an address with grpc:// needs no trial', () => {
   expect(speaksIn(textOf(undefined, 'grpc://${tally}'))).toBe('grpc')
   expect(speaksIn(textOf('at: "grpc://127.0.0.1:50051"'))).toBe('grpc')
 })
 
-it('a check-up treats a service as an application once its first run has shown gRPC', async () => {
+function examine(...only: string[]) {
   writeFileSync(join(home, 'system.yaml'), textOf())
-  const examined = await examineSystem({ system: './system.yaml', only: [], set: [] }, home, dataFolder())
+  return examineSystem({ system: './system.yaml', only, set: [] }, home, dataFolder())
+}
+
+it('the choice of an experiment that only a gRPC server gets names speaks, until gRPC was seen', async () => {
+  const refusalOf = (pattern: string) =>
+    examine(pattern).then(
+      () => null,
+      ({ remedy }) => remedy,
+    )
+  expect(await refusalOf('tally-deploy')).toContain('speaks: grpc')
+  expect(await refusalOf('nothing')).not.toContain('speaks: grpc')
+  see(textOf(), ['grpc'])
+  expect(await refusalOf('tally-deploy')).toBeNull()
+})
+
+it('a chosen experiment of a store keeps its row if the service turns out to be a gRPC server', async () => {
+  const links = [{ link: 'gate->tally', protocol: 'grpc' }]
+  const { plan, formerPlan, subject } = withProtocolsOf({ links }, await examine('tally-restarts'))
+  const { asked } = selectExperiments(plan, subject.only, NOTHING_SEEN, formerPlan)
+  expect(asked.map(({ id }) => id)).toEqual(['tally-restarts'])
+})
+
+it('a check-up treats a service as an application once its first run has shown gRPC', async () => {
+  const examined = await examine()
   const after = (protocol: string) => withProtocolsOf({ links: [{ link: 'gate->tally', protocol }] }, examined)
   const idsOf = ({ plan }): string[] => batteryOf(plan).map(({ id }) => id)
   expect(after('redis')).toBe(examined)
