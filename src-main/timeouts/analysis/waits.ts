@@ -48,6 +48,17 @@ const ENDS: Partial<Record<QuestionKind, Wait['seen']>> = {
 export const isUndated = ({ hits: [held] }: Trace): boolean =>
   held !== undefined && (held.blurMs ?? 0) > Math.max(AT_ONCE_MS, TOLERANCE * (endOf(held) - held.atMs))
 
+/**
+ * Whether a pool may have decided when a caller went on from an attempt to connect: it had no room for a new connection
+ * at first, or it handed out one that the lab had closed.
+ */
+export function mayBeDueToPool(trace: Trace): boolean {
+  const { kind, target } = trace.sending.question!
+  const wentOnMs = kind === 'connect' ? wentOnAfterMs(trace) : null
+  if (wentOnMs === null) return false
+  return wentOnMs < 2 * AT_ONCE_MS || isLonger(trace.hits[0]!.atMs - trace.sending.atMs, target.atMs)
+}
+
 const isJustBefore = (call: TracedCall, exitMs: number): boolean => Math.abs(exitMs - endOf(call)) <= EXIT_WITHIN_MS
 
 /** Whether a process has exited before a question among several had its answer, so that another one may have caused it. */

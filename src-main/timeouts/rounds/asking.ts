@@ -12,6 +12,7 @@ import {
   isLonger,
   isSpoiled,
   isUndated,
+  mayBeDueToPool,
   readWait,
   TOLERANCE,
   wentOnAfterMs,
@@ -20,8 +21,10 @@ import type { Bench } from './bench'
 import { BLOCKED_AFTER_MS, type Launched, Launcher, needsControl, type Pending } from './launcher'
 import type { LiveRound } from './live-round'
 
-/** A question that has hit nothing, or whose hit can't be dated, is asked this often in all. */
+/** A question that has hit nothing is asked this often in all. */
 const MISSES_MAX = 2
+/** So is one whose hit can't be dated. That is the computer's fault, and its round is short. */
+const UNDATED_MAX = 4
 /** A short wait for a connection may be off by this much. */
 const BLUR_MS_MAX = 50
 /** The calls of a connection that is closed end within this time. */
@@ -76,10 +79,7 @@ export class Asking {
     this.hasWatchedIdle ||= (areAllUsed && round.exits.length === 0) || (watchesIdle && chosen.length === 0)
     await this.finish(round, chosen, launched)
     if (bench.halt.reason) return []
-    const undated = launched.flatMap(({ pending, index }) =>
-      pending.isAlone && isUndated(round.traces[index]!) ? pending : [],
-    )
-    const again = [...missed, ...undated].flatMap((one) => this.afterMiss(one))
+    const again = [...missed.flatMap((one) => this.afterMiss(one)), ...undatedAlone(round, launched)]
     return [...deferred, ...again, ...unanswered(round, launched)]
   }
 
@@ -183,6 +183,14 @@ function markBreakers(round: LiveRound, launched: readonly Launched[], leftOut: 
     if (pending.isAlone && isLeftOut(pending.question.target)) round.sendings[index]!.opensBreaker = true
 }
 
+/** Returns the questions that had a round of their own, and get another because their hit can't be dated. */
+function undatedAlone(round: LiveRound, launched: readonly Launched[]): Pending[] {
+  return launched.flatMap(({ pending, index }) => {
+    const undated = (pending.undated ?? 0) + 1
+    return pending.isAlone && isUndated(round.traces[index]!) && undated < UNDATED_MAX ? { ...pending, undated } : []
+  })
+}
+
 /** Returns the questions whose answers other requests may have changed. */
 function unanswered(round: LiveRound, launched: readonly Launched[]): Pending[] {
   const traceOf = ({ index }: Launched): Trace => round.traces[index]!
@@ -211,7 +219,7 @@ function endsWithAnother(held: TracedCall, { traces }: LiveRound): boolean {
 }
 
 function isUnclear(trace: Trace, { question: { kind, target }, afterwards }: Pending, round: LiveRound): boolean {
-  if (endsWithAnother(trace.hits[0]!, round)) return true
+  if (endsWithAnother(trace.hits[0]!, round) || mayBeDueToPool(trace)) return true
   if (kind === 'silence') return target.request !== null && (!isWhole(trace) || wentOnAfterMs(trace) !== null)
   const { blurMs = 0, tookMs } = trace.hits[0]!
   // A busy computer looks up its sockets too slowly, the more so the more of them connect.

@@ -23,6 +23,8 @@ const POLL_WITHIN_MS = 6_000
 const LEAVE_AFTER_MS = 40
 /** A fault that waits for a retry must have ended before the next request times out, and passes its link. */
 const STAGGER_MS = 200
+/** A pool may hand out a closed connection without a check if it was used lately: within 500 ms in HikariCP. */
+const POOL_CHECKS_AFTER_MS = 500
 
 /** A question that has no answer yet. */
 export interface Pending {
@@ -39,6 +41,8 @@ export interface Pending {
   afterwards?: { timeoutMs: number; links: readonly string[] }
   /** how often its call has not come */
   misses?: number
+  /** how often its hit could not be dated */
+  undated?: number
 }
 
 export interface Launched {
@@ -159,6 +163,7 @@ export class Launcher {
     const { bench, round } = this
     const { kind, target, isRetried } = question
     const hitsRetries = isFailure(kind) && request !== null && !target.noWait && (isAlone || isRetried)
+    if (kind === 'connect' && isAlone) await round.watch(POOL_CHECKS_AFTER_MS)
     const index = await round.ask(question, request, hitsRetries ? (isAlone ? 'always' : 'after-give-up') : undefined)
     Object.assign(round.sendings[index]!, { patienceMs }, isAlone && { isAlone })
     const lateMs = target.isLate ? LATE_WITHIN_MS : AT_ONCE_MS

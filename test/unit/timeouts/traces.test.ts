@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { RoundCall, Sending } from '@shared/run/records/round'
 import { traceRound } from '../../../src-main/timeouts/analysis/traces'
-import { readWait } from '../../../src-main/timeouts/analysis/waits'
+import { mayBeDueToPool, readWait } from '../../../src-main/timeouts/analysis/waits'
 
 const sent = (atMs: number, tookMs = 5, more = {}): Sending =>
   ({ request: 'order', to: 'web', atMs, answer: { outcome: 'ok', tookMs }, ...more }) as Sending
@@ -46,4 +46,16 @@ it('the wait for a service that is down ends with the answer of its caller, less
   expect(waitWith({ answer: { outcome: 'fail', tookMs: 1_300 } })).toMatchObject({ ms: 1_200 })
   expect(waitWith({ answer: { outcome: 'ok', tookMs: 4_600 }, endMs: 4_200 })).toMatchObject({ ms: null })
   expect(waitWith({ answer: undefined })).toEqual({ ms: null, watched_ms: 4_000, seen: 'still-waiting' })
+})
+
+it('a caller that goes on from a late attempt to connect, or at once, may show its pool and no timeout', () => {
+  const target = { link: 'web->db', call: 'SELECT item', atMs: 2, usualMs: 1, nextMs: 2, outerMs: 4 }
+  const isDoubted = (connectsAtMs: number, answersAtMs: number) => {
+    const answer = { outcome: 'fail', tookMs: answersAtMs }
+    const sendings = [sent(0, 0, { question: { kind: 'connect', target }, answer })]
+    const polled = { afterMs: connectsAtMs - 5, lastSeenMs: 4_000 }
+    const calls = [call(target.link, target.call, connectsAtMs, { ending: 'open', hitFor: 0, polled })]
+    return mayBeDueToPool(traceRound({ sendings, calls, tookMs: 4_000 }, new Set()).traces[0]!)
+  }
+  expect([isDoubted(10, 800), isDoubted(750, 2_500), isDoubted(10, 120)]).toEqual([false, true, true])
 })
