@@ -176,6 +176,8 @@ export class Launcher {
     await round.until(isDecided, withinMs + target.behind.length * bench.section.longestMs)
     if (!isAlone) await round.disarmBefore(index)
     if (kind === 'dead' && round.traces[index]!.hits.length > 0) await round.makeDead(target.link)
+    // No tap shows when the request gets to a link that refuses, and the next question may cut off its way there.
+    if (kind === 'refused') await round.until(() => round.isAnswered(index), 2 * (target.atMs + AT_ONCE_MS))
     if (kind === 'leave') await round.watch(LEAVE_AFTER_MS).then(() => round.leave(index))
     if (hitsRetries && !isAlone) await round.watch(STAGGER_MS)
     return index
