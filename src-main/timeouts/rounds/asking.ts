@@ -135,16 +135,17 @@ export class Asking {
     bench.keep(round)
     if (!isCalm) await bench.restart(targets, true)
     const reconnecting = launched.find(({ pending }) => mayStayDisconnected(pending.question))
-    const watchedMs = Math.min(bench.section.longestMs, RECONNECTS_WITHIN_MS)
-    const { leftOut, hasRestarted } = await bench.recover(targets, reconnecting && watchedMs)
+    const { leftOut, hasRestarted } = await bench.recover(targets, reconnecting && RECONNECTS_WITHIN_MS)
+    // A call that a restart doesn't bring back either says nothing about the connection.
+    const isBack = reconnecting && (!hasRestarted || (await bench.comesAgain(reconnecting.pending.question.target)))
     // A process may exit a moment after its answer.
     const crashed = bench.takeCrashed()
     if (round.exits.length === 0 && !round.wasCutOff && chosen[0]?.isAlone)
       round.exits.push(...crashed.map((service) => ({ service, atMs: round.nowMs() })))
     if (crashed.length === 0 && isCalm) {
       markBreakers(round, launched, leftOut)
-      if (reconnecting && !bench.halt.reason && !bench.broken.has(targets[0]!.request!))
-        round.sendings[reconnecting.index]!.reconnect = { isSeen: !hasRestarted, watchedMs }
+      if (isBack && !bench.halt.reason)
+        round.sendings[reconnecting.index]!.reconnect = { isSeen: !hasRestarted, watchedMs: RECONNECTS_WITHIN_MS }
     }
     bench.save()
   }

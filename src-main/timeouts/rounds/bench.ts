@@ -193,6 +193,11 @@ export class Bench implements RoundContext {
     return { leftOut, hasRestarted }
   }
 
+  /** Whether the request of a call makes it again, after a restart. */
+  async comesAgain(target: Target): Promise<boolean> {
+    return !this.broken.has(target.request!) && this.untilWorking(target.request!, [keyOf(target)], AFTER_RESTART_MS)
+  }
+
   /** Restarts the services that make these calls, or the calls that lead to them. */
   async restart(targets: readonly Target[], isRemedy = false): Promise<void> {
     if (this.halt.reason) return
