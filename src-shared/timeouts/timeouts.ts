@@ -59,6 +59,8 @@ export interface CallTimeouts extends CallOnLink {
   is_late?: true
   /** a cache hides it, so its caller was restarted before each fault */
   is_cached?: true
+  /** no fault can answer it with an error, as in AMQP 1.0, so `after.error` is absent */
+  is_unrefusable?: true
   /** the median without a fault, on this computer */
   usual_ms: number
   /** why its caller doesn't wait for an answer, so that it has no waits and no attempts */

@@ -62,6 +62,7 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
     kind: target.kind ?? null,
     ...(target.isLate && { is_late: true }),
     ...(target.isCached && { is_cached: true }),
+    ...(target.isUnrefusable && { is_unrefusable: true }),
     usual_ms: Math.round(target.usualMs * 10) / 10,
     ...(target.noWait && { no_wait: target.noWait }),
     ...(deadline && { deadline }),

@@ -108,6 +108,7 @@ export const timeoutReport = {
     columns: { figure: 'Figure', value: 'Result', seen: 'How it was seen' },
     unreadable: 'The lab can’t read this link. It shows what the connections did, and counts connections as attempts.',
     cannotRead: 'The lab can’t read this link.',
+    cannotRefuse: 'The lab can’t refuse a publish in AMQP 1.0.',
     unnamedCall: 'Any call',
     connections: 'Connections',
     usual: (request: string | null) =>

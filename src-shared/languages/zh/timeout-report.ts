@@ -99,6 +99,7 @@ export const timeoutReport: typeof en.timeoutReport = {
     columns: { figure: '项目', value: '结果', seen: '观测方式' },
     unreadable: '实验室无法解析这条链路，只能给出连接的表现，并把连接数当作尝试次数。',
     cannotRead: '实验室无法解析这条链路。',
+    cannotRefuse: '实验室无法拒绝 AMQP 1.0 中的发布。',
     unnamedCall: '任意调用',
     connections: '连接',
     usual: (request) => `本机无故障时的中位数，${request === null ? '来自后台调用' : `来自请求 ${request}`}。`,

@@ -146,23 +146,21 @@ function canFail(kind: FailureKind, { protocol }: LinkTimeouts): boolean {
   return kind === 'error' ? Boolean(transientError) : kind !== 'throttled'
 }
 
-const missingRow = (name: string, isUnreadable = false): Row => [
-  name,
-  say.notMeasured,
-  isUnreadable ? words.cannotRead : '',
-]
+const missingRow = (name: string, reason: string | false = false): Row => [name, say.notMeasured, reason || '']
 
 const callName = ({ call, link }: CallOnLink): string => texts.timeouts.callOn(call, link)
 
 function waitRow(kind: WaitKind, wait: Wait | undefined, { protocol }: LinkTimeouts): Row {
   const name = say.changes.timeout(say.waits[kind])
-  if (!wait) return missingRow(name, protocol === null && (kind === 'stall' || kind === 'trickle'))
+  if (!wait) return missingRow(name, protocol === null && (kind === 'stall' || kind === 'trickle') && words.cannotRead)
   return [name, translated(waitText(wait)), grammar.sentences([words.held[kind], words.seen[wait.seen]])]
 }
 
 function reactionRow(kind: FailureKind, call: CallTimeouts, { protocol }: LinkTimeouts): Row {
   const reaction = call.after[kind]
-  if (!reaction) return missingRow(say.failures[kind], protocol === null && (kind === 'error' || kind === 'throttled'))
+  if (kind === 'error' && call.is_unrefusable) return missingRow(say.failures[kind], words.cannotRefuse)
+  const needsReading = kind === 'error' || kind === 'throttled'
+  if (!reaction) return missingRow(say.failures[kind], protocol === null && needsReading && words.cannotRead)
   const { attempts, cut_short, pauses_ms: pausesMs, total, repeated_on, fallbacks, exited, user, error } = reaction
   const isLongEnough = pausesMs.every((ms) => ms >= 0.95 * RETRY_AFTER_MS)
   const sentences = [

@@ -222,3 +222,9 @@ it('shows the commands of a remedy as code, and keeps the arrow of a heading who
   expect(html).toContain('<code>--longest</code>')
   expect(html).toContain('<h3>web<span class="whole">-&gt;</span><wbr>api</h3>')
 })
+
+it('says why the error of a publish in AMQP 1.0 is not measured', () => {
+  const publish = { call: 'PUBLISH orders', kind: 'write', is_unrefusable: true } as const
+  const text = renderMarkdown(runWith(measured([link('web->broker', after(700), publish, { protocol: 'amqp' })])))
+  expect(text).toMatch(/not measured *\| The lab can’t refuse a publish in AMQP 1\.0\./)
+})
