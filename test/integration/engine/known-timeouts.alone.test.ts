@@ -3,7 +3,7 @@
  * the traps and mistakes beside them. Counts and flags must be exact. A tapped time may be late, but not early.
  */
 import { existsSync } from 'node:fs'
-import { describe, it, type TestContext } from 'vitest'
+import { describe, it, type TestContext, vi } from 'vitest'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { driversFolder } from '../../runner/drivers.mjs'
 import { compareFigures, compareFlags, descriptionOf, portsOf, SYSTEMS, tabulate } from '../../services/timeouts/truth'
@@ -25,7 +25,9 @@ const NEEDS: Record<string, boolean[]> = {
   deadlines: [hasLibraries('node')],
 }
 
-/** Most of the time they wait, so four run side by side. */
+// Most of the time they wait, so four run side by side.
+vi.setConfig({ maxConcurrency: 4 })
+
 const SLOW = ['node', 'traps', 'mistakes', 'lookalikes']
 /** These take minutes, so only the bench runs them. unit/judge/recorded-timeouts.test.ts judges records of them. */
 const BENCH_ONLY = ['grpc', 'deadlines-go-python', 'amqp', 'mongodb']
