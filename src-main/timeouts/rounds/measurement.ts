@@ -1,14 +1,9 @@
-/** Decides which questions are asked, and in which order. Each stage uses what the ones before it have shown. */
-import { errorText, FaultlineError } from '@shared/failure'
+/** Takes a measurement through its stages. Each uses what the ones before it have shown. */
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import { message } from '@shared/languages/message'
 import { traitsOf } from '@shared/protocols/protocols'
-import type { Question, Target } from '@shared/run/records/round'
-import { type CallTimeouts, inheritsDeadline, type TimeoutSetting } from '@shared/timeouts/timeouts'
-import type { QuestionKind } from '@shared/vocabulary/timeouts'
+import type { Target } from '@shared/run/records/round'
 import { briefName } from '../../call-by-call/search/calls'
-import { giveValues } from '../../cluster/new-values'
-import { platform } from '../../lab/platform'
 import { answersTo, measureCall } from '../analysis/calls'
 import { measureIdle } from '../analysis/idle'
 import { keyOf, LATE_WITHIN_MS } from '../analysis/traces'
@@ -16,31 +11,32 @@ import { AT_ONCE_MS, isLonger, TOLERANCE } from '../analysis/waits'
 import { Asking } from './asking'
 import type { Bench } from './bench'
 import { faultFor } from './faults'
-import type { Pending } from './launcher'
+import { proveSettings, type Settings } from './proof'
+import {
+  firstOfEachLink,
+  inSafeOrder,
+  isByRoute,
+  isWanted,
+  linksAfterFailure,
+  type Measured,
+  measuredCalls,
+  otherWaitQuestions,
+  pendingOf,
+  timedCalls,
+} from './questions'
 import { slowDown } from './slow-dependency'
 
 const say = message.timeouts.run
 
 /** A call that is still open this long after its user has left goes on. */
 const CANCELED_WITHIN_MS = 1_000
-/** A trickle lasts at least this many timeouts, and this long. */
-const [TRICKLE_TIMES, TRICKLE_MS_MIN] = [1.5, 3_000]
 
-/** A wait that needs a round of its own lasts this many timeouts, or this part of the longest wait. */
-const ALONE_TIMES = 3
-
-export interface Environment {
-  /** Returns the variables and settings of a service that have this value. */
-  settingsMatching(service: string, timeoutMs: number): TimeoutSetting[]
-  /** Returns these settings of one service with other values, which differ from each other. */
-  trialValues(settings: TimeoutSetting[]): TimeoutSetting[]
+export interface Environment extends Settings {
   /** is called after the first request, which may reach a real host in place of its stand-in */
   checkStandIns(): Promise<void>
   /** is called when all links that can be used have been */
   checkLinks(): Promise<void>
 }
-
-type Measured = { target: Target; call: CallTimeouts }
 
 export class Measurement {
   private readonly asking: Asking
@@ -73,7 +69,7 @@ export class Measurement {
     await this.askAboutLeaving()
     await this.askAboutOtherWaits()
     await this.askAboutRefusals()
-    await this.proveSettings()
+    await proveSettings(this.bench, this.asking, this.environment)
   }
 
   private async learn(): Promise<void> {
@@ -94,7 +90,7 @@ export class Measurement {
       const { targets } = bench.survey
       const isLacking = bench.section.links?.some((link) => !targets.some((one) => one.link === link && !one.isCached))
       const open = targets.filter(
-        (one) => one.request !== null && !done.has(keyOf(one)) && (isLacking || this.isWanted(one)),
+        (one) => one.request !== null && !done.has(keyOf(one)) && (isLacking || isWanted(bench, one)),
       )
       return open.find(({ isCached }) => !isCached) ?? open[0]
     }
@@ -145,9 +141,9 @@ export class Measurement {
   }
 
   private async askAboutSilence(): Promise<void> {
-    const measured = this.measured()
+    const measured = measuredCalls(this.bench)
     const questions = measured.map((one) => ({
-      ...this.pending(one, 'silence'),
+      ...pendingOf(this.bench, one, 'silence'),
       isOptional: !isByRoute(one.target) && one !== measured.find(({ target }) => target.link === one.target.link),
     }))
     this.bench.listener.step(say.holding(questions.length, this.bench.section.longestMs))
@@ -157,7 +153,7 @@ export class Measurement {
   /** A server that closes first is no danger if its caller discards the connection when it next needs one. */
   private async askAboutReuse(): Promise<void> {
     const { bench } = this
-    const direct = this.timed().flatMap(({ target }) =>
+    const direct = timedCalls(bench).flatMap(({ target }) =>
       target.request === null || target.isCached || target.behind[0] ? [] : target,
     )
     let raced = [...Map.groupBy(direct, ({ link }) => link)].flatMap(([link, [target]]) => {
@@ -182,12 +178,12 @@ export class Measurement {
   /** Measures both costs of one timeout: the wait for a dependency that hangs, and the losses with one that is slow. */
   private async askAboutBothCosts(): Promise<void> {
     const { bench } = this
-    const one = this.measured().find(({ target }) => target.request !== null && faultFor('slow', target.protocol))
+    const one = measuredCalls(bench).find(({ target }) => target.request !== null && faultFor('slow', target.protocol))
     if (!one) return
     const { target } = one
     const name = message.timeouts.callOn(target.call, target.link)
     bench.listener.step(say.failing(name, 'silence'))
-    await this.asking.askAll([{ ...this.pending(one, 'silence'), isAlone: true }])
+    await this.asking.askAll([{ ...pendingOf(bench, one, 'silence'), isAlone: true }])
     const latencyMs = bench.section.latenciesMs[target.link]!
     const pausesMs = measureCall(bench.survey, target).after.silence?.pauses_ms ?? []
     bench.listener.step(message.timeoutValues.slowing(name, latencyMs))
@@ -200,48 +196,16 @@ export class Measurement {
       !this.bench.usesProgram(target.request) &&
       !target.isLate &&
       (waits.answer!.ms ?? Infinity) > 2 * AT_ONCE_MS
-    const questions = this.timed()
+    const questions = timedCalls(this.bench)
       .filter(isClear)
-      .map((one) => ({ ...this.pending(one, 'leave'), patienceMs: CANCELED_WITHIN_MS }))
+      .map((one) => ({ ...pendingOf(this.bench, one, 'leave'), patienceMs: CANCELED_WITHIN_MS }))
     this.bench.listener.step(say.leaving)
     await this.asking.askAll(inSafeOrder(questions))
   }
 
-  /** Unreachable links come last, because no other request can pass them. */
   private async askAboutOtherWaits(): Promise<void> {
     const { bench } = this
-    const timed = this.timed()
-    const isAsked = (target: Target): boolean =>
-      bench.survey.asked.some(({ sending }) => keyOf(sending.question!.target) === keyOf(target))
-    // The long waits may have shown polls that are too slow for the start.
-    const slowPolls = this.measured().filter(({ target }) => target.request === null && !isAsked(target))
-    const canceled = timed.filter(({ call }) => call.waits.answer!.seen === 'canceled')
-    const hasBody = ({ target, call }: Measured): boolean =>
-      faultFor('stall', target.protocol) !== null &&
-      target.kind !== 'delivery' &&
-      !target.isMessage &&
-      // A stall without an end would keep the one connection from the questions about it.
-      !(target.hasStream && call.waits.answer!.seen === 'still-waiting')
-    // Keepalive matters only where no timeout ends the wait.
-    const endless = timed.filter(
-      ({ target, call }) => traitsOf(target.protocol).pingsBesideCalls && call.waits.answer!.seen === 'still-waiting',
-    )
-    const trickles = timed.filter(hasBody).flatMap((one) => {
-      const { ms, seen } = one.call.waits.answer!
-      const patienceMs = Math.min(bench.section.longestMs, Math.max(TRICKLE_MS_MIN, TRICKLE_TIMES * (ms ?? Infinity)))
-      // A limit on the whole call would have ended the silence too.
-      return seen === 'still-waiting' ? [] : { ...this.otherWait(one, 'trickle'), patienceMs }
-    })
-    const questions = [
-      ...inSafeOrder([
-        ...slowPolls.map((one) => this.pending(one, 'silence')),
-        ...canceled.map((one) => this.pending(one, 'own-timeout')),
-        ...timed.filter(hasBody).map((one) => this.otherWait(one, 'stall')),
-        ...trickles,
-      ]),
-      ...inSafeOrder(firstOfEachLink(endless).map((one) => this.pending(one, 'dead'))),
-      ...inSafeOrder(await this.connectQuestions(timed)),
-    ]
+    const questions = await otherWaitQuestions(bench)
     bench.listener.step(say.stalling(bench.section.longestMs))
     await this.asking.askAll(questions)
   }
@@ -254,138 +218,12 @@ export class Measurement {
     const { bench } = this
     const isShown = ({ target: { protocol, request, isLate, behind } }: Measured): boolean =>
       traitsOf(protocol).waitsForServer && request !== null && !isLate && behind.length === 0
-    const questions = firstOfEachLink(this.timed().filter(isShown)).map((one) => ({
-      ...this.pending(one, 'refused'),
-      afterwards: { timeoutMs: 0, links: this.linksAfterFailure(one.target) },
+    const questions = firstOfEachLink(timedCalls(bench).filter(isShown)).map((one) => ({
+      ...pendingOf(bench, one, 'refused'),
+      afterwards: { timeoutMs: 0, links: linksAfterFailure(bench, one.target) },
     }))
     if (questions.length === 0) return
     bench.listener.step(say.refusing(bench.section.longestMs))
     await this.asking.askAll(inSafeOrder(questions))
   }
-
-  /** Returns the other links that the request of a call goes on to when that has failed. */
-  private linksAfterFailure(target: Target): string[] {
-    const { calls = [], hits = [] } = answersTo(this.bench.survey, target, 'reset')[0] ?? {}
-    return calls.flatMap(({ atMs, link }) => (atMs > hits[0]!.atMs && link !== target.link ? link : []))
-  }
-
-  private async connectQuestions(timed: readonly Measured[]): Promise<Pending[]> {
-    const { cluster } = this.bench
-    const questions: Pending[] = []
-    if (!platform.canHangConnections) return questions
-    for (const first of firstOfEachLink(timed)) {
-      if ((await cluster.system.serviceLinks!.connecting(first.target.link)) === null) continue
-      const links = this.linksAfterFailure(first.target)
-      const timeoutMs = first.call.waits.answer!.ms
-      questions.push({
-        ...this.otherWait(first, 'connect'),
-        ...(timeoutMs !== null && { afterwards: { timeoutMs, links } }),
-      })
-    }
-    return questions
-  }
-
-  /** Restarts the callers once with other values of all settings that match a timeout, and measures these again. */
-  private async proveSettings(): Promise<void> {
-    const { bench, environment } = this
-    const nameOf = ({ service, kind, name }: TimeoutSetting): string => `${service} ${kind} ${name}`
-    const matched = this.timed().flatMap((one) => {
-      const timeoutMs = one.call.waits.answer!.ms
-      const settings =
-        timeoutMs === null || inheritsDeadline(one.call)
-          ? []
-          : environment.settingsMatching(callerOf(one.target.link), timeoutMs)
-      return settings.length > 0 ? { ...one, settings } : []
-    })
-    const distinct = new Map(matched.flatMap(({ settings }) => settings.map((one) => [nameOf(one), one] as const)))
-    const byService = Map.groupBy(distinct.values(), ({ service }) => service)
-    const trials = [...byService.values()].flatMap((own) => environment.trialValues(own))
-    if (trials.length === 0 || bench.isOver) return
-    bench.listener.step(say.proving([...new Set(trials.map(({ name }) => name))]))
-    const questions = matched.flatMap((one): Pending[] => {
-      const settings = one.settings.flatMap((usual) =>
-        trials.flatMap((trial) => (nameOf(trial) === nameOf(usual) ? { usual, trial } : [])),
-      )
-      const question: Question = { kind: 'proof', target: one.target, settings }
-      const patienceMs = 1.2 * Math.max(...settings.map(({ trial }) => trial.value_ms)) + 2 * AT_ONCE_MS
-      return settings.length > 0 ? [{ ...this.pending(one, 'proof'), question, patienceMs }] : []
-    })
-    try {
-      for (const node of giveValues(bench.cluster, trials)) void bench.nodes.kill(node)
-      await bench.recover(matched.map(({ target }) => target))
-      await this.asking.askAll(inSafeOrder(questions))
-    } catch (error) {
-      if (!(error instanceof FaultlineError)) throw error
-      bench.listener.note(say.notProven(errorText(error)))
-    }
-  }
-
-  private isWanted({ link, call }: Target): boolean {
-    const { links, slow } = this.bench.section
-    return (links?.includes(link) ?? true) && (slow === null || slow === call)
-  }
-
-  /** Returns the calls that wait for an answer. */
-  private measured(): Measured[] {
-    const { survey } = this.bench
-    const targets = survey.targets.filter((target) => this.isWanted(target) && !target.noWait)
-    return targets.map((target) => ({ target, call: measureCall(survey, target) }))
-  }
-
-  /** Returns the calls whose wait for an answer is known; of a store, one. */
-  private timed(): Measured[] {
-    const timed = this.measured().filter(({ call }) => call.waits.answer)
-    return timed.filter(
-      (one) => isByRoute(one.target) || one === timed.find(({ target }) => target.link === one.target.link),
-    )
-  }
-
-  private pending({ target, call }: Measured, kind: QuestionKind): Pending {
-    const reactions = kind === 'silence' ? Object.values(call.after) : call.after.silence ? [call.after.silence] : []
-    const isRetried = reactions.some(({ attempts, total }) => attempts! > 1 || total! > 1)
-    const mayExit = Object.values(call.after).some(({ exited }) => exited)
-    // A store blocks others through the connection that they share, which an attempt to connect doesn't have yet.
-    const isBlocking = call.blocks_others === true && ((kind !== 'connect' && kind !== 'refused') || isByRoute(target))
-    return {
-      question: { kind, target, isRetried, links: this.linksOf(target) },
-      patienceMs: this.bench.section.longestMs,
-      // If a caller leaves its connections open, only the time of its answer shows its timeout. No other fault may delay that.
-      isAlone: isBlocking || mayExit || this.bench.usesProgram(target.request) || call.waits.answer?.seen === 'went-on',
-      pauseMs: call.after.reset?.pauses_ms[0] ?? 0,
-    }
-  }
-
-  /** Returns the links that the request of a call uses, also if the call fails. */
-  private linksOf(target: Target): string[] {
-    const { survey } = this.bench
-    const usual = survey.requests.get(target.request!)?.traces.flatMap(({ calls }) => calls) ?? []
-    const instead = answersTo(survey, target, 'reset').flatMap(({ fallbacks }) => fallbacks)
-    return [...new Set([target, ...usual, ...instead].map(({ link }) => link))]
-  }
-
-  /** A call without a timeout is flagged already, so its other waits get no round of their own. Others get a short one. */
-  private otherWait(measured: Measured, kind: QuestionKind): Pending {
-    const { ms, seen } = measured.call.waits.answer!
-    const pending = this.pending(measured, kind)
-    const shortMs = Math.max(ALONE_TIMES * (ms ?? Infinity), pending.patienceMs / ALONE_TIMES, TRICKLE_MS_MIN)
-    const patienceMs = pending.isAlone ? Math.min(pending.patienceMs, shortMs) : pending.patienceMs
-    return { ...pending, patienceMs, isOptional: seen === 'still-waiting' }
-  }
 }
-
-const isByRoute = ({ protocol }: Target): boolean => traitsOf(protocol).callsApplication
-
-/** Returns of each link the call that has the fewest other links before it. */
-const firstOfEachLink = (calls: readonly Measured[]): Measured[] =>
-  Array.from(
-    Map.groupBy(calls, ({ target }) => target.link).values(),
-    (own) =>
-      own.toSorted((a, b) => a.target.before.length - b.target.before.length || a.target.atMs - b.target.atMs)[0]!,
-  )
-
-/** Later calls come first, so that no request has to pass a held one. Cached calls precede all, before a request fills the cache. */
-const inSafeOrder = (questions: readonly Pending[]): Pending[] =>
-  questions.toSorted(
-    ({ question: { target: a } }, { question: { target: b } }) =>
-      Number(b.isCached) - Number(a.isCached) || b.before.length - a.before.length || b.atMs - a.atMs,
-  )
