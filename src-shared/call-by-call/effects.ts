@@ -148,7 +148,7 @@ export interface RequestEffects {
 }
 
 export interface Effects {
-  /** confirmed, and not intended; the gravest kind first */
+  /** confirmed, and not intended; the gravest first */
   findings: EffectFinding[]
   intended: EffectFinding[]
   /** They decide nothing until they are answered. Absent in the results of earlier versions */

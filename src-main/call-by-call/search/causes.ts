@@ -99,6 +99,8 @@ function belongsTo(group: readonly Caused[], result: Caused, isIdempotent: boole
   const reasons = [...group, result].flatMap(({ cause: { lostMessage } }) => lostMessage.slice(0, 1))
   if (reasons.length > 1 && cause.lostMessage.length > 0)
     return reasons.every(({ why, link }) => why === reasons[0]!.why && link === reasons[0]!.link)
+  // No confirm helps a service that fails before it publishes.
+  if (reasons.length > 0 && suspicion.kind !== 'lost') return false
   if (first.cause.service !== cause.service || first.cause.tornIn !== cause.tornIn) return false
   if (cause.tornIn !== null) return true
   const isUnfinished = (one: Caused): boolean => one.suspicion.kind === 'lost' || one.suspicion.kind === 'half-done'
@@ -128,8 +130,12 @@ const byClarity = (a: Caused, b: Caused): number =>
   FINDING_KINDS.indexOf(a.suspicion.kind) - FINDING_KINDS.indexOf(b.suspicion.kind) ||
   Number(a.suspicion.isByRepeat) - Number(b.suspicion.isByRepeat) ||
   Math.sign(b.cause.lostMessage.length) - Math.sign(a.cause.lostMessage.length) ||
+  Number(restartsBroker(a)) - Number(restartsBroker(b)) ||
   Number(b.cause.isProminent) - Number(a.cause.isProminent) ||
   Number(b.cause.isKilled) - Number(a.cause.isKilled)
+
+const restartsBroker = ({ suspicion }: Caused): boolean =>
+  suspicion.faults.some(({ fault }) => fault === 'restart-broker')
 
 /**
  * Returns the changing calls that began before the first fault and were sent again after it, outermost first. A call

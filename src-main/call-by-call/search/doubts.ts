@@ -5,7 +5,7 @@ import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { traitsOf } from '@shared/protocols/protocols'
 import { ownCalls } from './background'
-import { briefName, nameKey, wasAccepted } from './calls'
+import { briefName, isDelivery, nameKey, wasAccepted } from './calls'
 import { type Footprint, leftOver } from './footprint'
 import type { Suspicion } from './suspicion'
 
@@ -28,15 +28,23 @@ export function doubtsAbout({ kind, subjects }: Suspicion, sent: Try, footprint:
   return doubts
 }
 
-/** Returns the calls that only the fault has led to, and that may undo or replace a step. A lock or a cache doesn't. */
-export const unusualChanges = (sent: Try, footprint: Footprint): SeenCall[] =>
-  changesIn(sent, footprint).filter(
+/**
+ * Returns the calls that only the fault has led to, and that may undo or replace a step. A lock or a cache doesn't, and
+ * neither do the messages with which a worker announces that it has lost its broker and is back.
+ */
+export function unusualChanges(sent: Try, footprint: Footprint): SeenCall[] {
+  const hits = sent.calls.filter(({ hitBy }) => hitBy !== undefined)
+  const isAnnouncement = (call: SeenCall): boolean =>
+    hits.some((hit) => isDelivery(hit) && hit.link === call.link && hit.message!.hash !== call.message?.hash)
+  return changesIn(sent, footprint).filter(
     (call) =>
       call.kind === 'write' &&
       !call.isOfStart &&
       !isUsual(call, footprint) &&
+      !isAnnouncement(call) &&
       traitsOf(call.protocol).dataIn !== 'keys',
   )
+}
 
 const changesIn = (sent: Try, { background }: Footprint): SeenCall[] =>
   ownCalls(sent, background).filter((call) => call.isChanging && !call.isEmpty && wasAccepted(call))

@@ -44,9 +44,18 @@ export function findingsOf({ requests }: Survey): (EffectFinding | EffectQuestio
     counts.set(name, count)
     const alsoIn = others.map(({ request }) => request.name)
     const finding = findingOf(count > 1 ? `${name}-${count}` : name, bug!, alsoIn)
-    return question ? { ...finding, question: askingOf(finding.request, question), entry: question.entry } : finding
+    const asked = question && { question: askingOf(finding.request, question), entry: question.entry }
+    return { finding: { ...finding, ...asked }, rank: rankOf(bug!) }
   })
-  return findings.sort((a, b) => FINDING_KINDS.indexOf(a.kind) - FINDING_KINDS.indexOf(b.kind))
+  return findings.sort((a, b) => a.rank - b.rank).map(({ finding }) => finding)
+}
+
+/** Most requests without a key are done twice if the user sends them twice, so that comes after all other findings. */
+function rankOf({ request, results }: Bug): number {
+  const { kind, isByRepeat } = results[0]!.suspicion
+  return kind === 'done-twice' && isByRepeat && !request.isIdempotent
+    ? FINDING_KINDS.length
+    : FINDING_KINDS.indexOf(kind)
 }
 
 /** Requests that get the same wrong answer for the same fault share its code, such as the check of a login. */

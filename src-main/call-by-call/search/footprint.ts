@@ -96,7 +96,7 @@ function steadyTries(plain: readonly RequestAttempt[], early: Surroundings): { t
 
 /** Has only what would show a late worker. What a read leaves differs with the state of the caches. */
 function summaryOf(example: Try, surroundings: Surroundings): string {
-  const sample = { ...surroundings, ...UNLEARNED, example, overwrites: false }
+  const sample = { ...surroundings, ...UNLEARNED, example, overwrites: false, calls: example.calls }
   const isWork = (effect: Effect): boolean =>
     effect.kind !== 'shown' && !expires(effect, example) && whyIncidental(effect, sample) === null
   return (surroundings.isRead ? [] : effectsOf([example]).filter(isWork))
@@ -114,7 +114,7 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
   const overwrites = [example, ...varied].some(({ changes }) =>
     changes.some(({ changed, cells }) => changed > 0 && cells?.some(({ isCopy }) => isCopy)),
   )
-  const sample: Sample = { ...around, ...scale, example, overwrites }
+  const sample: Sample = { ...around, ...scale, example, overwrites, calls: tries.flatMap((one) => one.calls) }
   const left = tries.map((one) => effectsOf([one], scale))
   const judged = distinct(left.flat()).map((effect) => {
     const isSteady = !isEntry(effect, scale) && left.every((effects) => countIn(effects, effect) === effect.count)
@@ -130,8 +130,9 @@ function footprintOf(tries: readonly Try[], varied: readonly Try[], until: Watch
   const isExplained = shown.length > 0 && steady.filter(({ kind }) => kind !== 'shown').length === 1
   const isStandIn = (effect: Effect): boolean =>
     isEvidence(effect, steady, { calls, writes, example }) && !(isExplained && isOpaque(effect))
+  const isLast = ({ at }: Effect): boolean => !writes.some(({ link }) => callerOf(link) === calleeOf(at))
   const isWorthNaming = (effect: Effect, why: Incidental): boolean =>
-    effect.kind !== 'shown' && (!isOpaque(effect) || (why !== 'read' && isStandIn(effect)))
+    effect.kind !== 'shown' && (!isOpaque(effect) || (why !== 'read' && isStandIn(effect) && isLast(effect)))
   const effects = [
     ...steady.filter((effect) => effect.kind !== 'shown' && isStandIn(effect)),
     ...shown.filter(({ at }) => views.includes(at)),

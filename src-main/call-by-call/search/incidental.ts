@@ -4,7 +4,7 @@
  */
 import { SOME_TIME } from '@shared/call-by-call/data/changes'
 import type { Effect } from '@shared/call-by-call/effects'
-import type { Try } from '@shared/run/records/attempt'
+import type { SeenCall, Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
 import type { Background } from './background'
 import { isDelivery, nameKey } from './calls'
@@ -35,6 +35,8 @@ export interface Surroundings {
 export type Sample = Surroundings &
   Scale & {
     example: Try
+    /** of all sendings that it was learned from */
+    calls: readonly SeenCall[]
     /** it copies its values into a row that exists */
     overwrites: boolean
   }
@@ -42,7 +44,7 @@ export type Sample = Surroundings &
 /** Returns why an effect of a request without faults is incidental; null = it isn't. */
 export function whyIncidental(effect: Effect, sample: Sample): Incidental | null {
   const { background, ofReads, isRead, fields } = sample
-  const [key, call] = [effectKey(effect), callCountedBy(effect, sample.example.calls)]
+  const [key, call] = [effectKey(effect), callCountedBy(effect, sample.calls)]
   if (call ? background.calls.has(nameKey(call)) : background.moving.has(key)) return 'moving'
   if (isAmount(sample.columns.get(key))) return null
   const isOpaque = call?.kind === 'opaque'

@@ -4,10 +4,10 @@ import type { Text } from '@shared/languages/text'
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { Plan } from '@shared/plan/plan'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Attempt } from '@shared/run/records/attempt'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'
-import { traitsOf } from '@shared/protocols/protocols'
 import { type UnreadLink, unreadSentences } from '@shared/protocols/unread'
 import { briefName, handsWorkOn } from './calls'
 import { effectKey } from './columns'
@@ -56,7 +56,10 @@ export function listGaps(
     effects.flatMap(({ kind, at }) => (kind === 'calls' ? calleeOf(at) : [])),
   )
   // A broker's messages are followed on its links.
-  const brokers = footprints.flatMap(({ calls }) => calls.flatMap((call) => (call.message ? calleeOf(call.link) : [])))
+  const brokers = [
+    ...plan.cluster.services.flatMap(({ name, speaks }) => (traitsOf(speaks).dataIn === 'queues' ? name : [])),
+    ...footprints.flatMap(({ calls }) => calls.flatMap((call) => (call.message ? calleeOf(call.link) : []))),
+  ]
   const unseen = footprints.flatMap(({ example }) => example.unseen).filter(({ store }) => !brokers.includes(store))
   const isCounted = ({ store }: Unseen): boolean => counted.includes(store)
   const spot = (kind: BlindSpotKind, names: readonly string[], sentenceOf: (all: string[]) => Text): BlindSpot[] =>

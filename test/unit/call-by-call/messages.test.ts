@@ -62,6 +62,22 @@ describe('a message', () => {
     expect(explainLoss(plain.faults, plain)).toEqual([{ why: 'early-ack', link: 'worker->broker' }])
   })
 
+  it('that comes twice is a fact, whatever its consumer announces when it connects again', () => {
+    const hello = amqp('worker->broker PUBLISH events online', { kind: 'write', message: { hash: 'hello' } })
+    const twice = [publish, { ...lostAnswer(deliver), broken: 'lost-ack' }, insert, hello, deliver, insert]
+    const run = new Run().learns('order', sent(202, [publish, deliver, insert], { orders: 1 }))
+    expect(run.confirms(sent(202, twice, { orders: 2 })).judged().findings).toMatchObject([{ certainty: 'fact' }])
+  })
+
+  it('that is lost for want of a confirm is another bug than one that is never published', () => {
+    const store = call('app->db INSERT INTO users')
+    const run = new Run()
+      .learns('order', sent(202, [store, publish, deliver, insert], { users: 1, orders: 1 }))
+      .confirms(sent(202, [store, lostCall(publish)], { users: 1 }))
+      .confirms(sent(500, [lostAnswer(store)], { users: 1 }))
+    expect(run.judged().findings.map(({ kind }) => kind)).toEqual(['lost', 'half-done'])
+  })
+
   it('is awaited after a fault on its consumer’s link, until it has come again', () => {
     const usual = sent(202, [publish, deliver]).calls
     expect(linksAwaitingMessages(sent(202, [publish, lostCall(deliver)]), usual)).toEqual(['worker->broker'])
