@@ -44,7 +44,7 @@ export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): 
     isKilled: victimOf(last) === service,
     resent: kind === 'done-twice' && !isByRepeat ? (resentCalls(sent, footprint)[0]?.call ?? null) : null,
     tornIn: kind === 'half-done' ? tornStore(suspicion, sent, footprint) : null,
-    lostMessage: kind === 'lost' && !isByRepeat ? explainLoss(faults, sent) : [],
+    lostMessage: kind === 'lost' && !isByRepeat ? explainLoss(faults, sent, footprint.calls) : [],
     missing: differences.filter(({ count, expected }) => count < expected).map(effectKey),
     isProminent: hit === undefined || isProminent(hit),
   }

@@ -47,15 +47,27 @@ export function linksAwaitingMessages(
 const wasTaken = ({ isPushed, hitBy, ending }: SeenCall): boolean =>
   isPushed === true && hitBy === undefined && ending !== 'cut' && ending !== 'given-up'
 
-/** Says what on the wire explains why these faults have lost an effect; empty = no message does. */
-export function explainLoss(faults: readonly FaultOnCall[], { calls }: Try): LostMessage[] {
+/**
+ * Says what on the wire explains why these faults have lost an effect; empty = no message does.
+ * @param usual the calls of the request without a fault
+ */
+export function explainLoss(
+  faults: readonly FaultOnCall[],
+  { calls }: Try,
+  usual: readonly SeenCall[] = [],
+): LostMessage[] {
   const restarted = restartedBy(faults.at(-1)!)
-  if (restarted !== null) return lostInRestart(calls.filter(({ link }) => calleeOf(link) === restarted))
+  if (restarted !== null) {
+    const isToIt = ({ link }: SeenCall): boolean => calleeOf(link) === restarted
+    // A service that publishes after its answer may find the broker gone.
+    const due = usual.find((call) => isToIt(call) && isPublish(call))
+    const isUnsent = due !== undefined && !calls.some((call) => isToIt(call) && call.message)
+    return isUnsent ? [unconfirmed(due)] : lostInRestart(calls.filter(isToIt))
+  }
   const hit = calls.findLast(({ hitBy }) => hitBy !== undefined)
   if (hit === undefined) return []
   // A transaction has no confirms.
-  if (isPublish(hit) && hit.isWithheld && hit.transaction === undefined)
-    return [{ why: hasRisk(hit, 'no-confirms') ? 'no-confirms' : 'unheeded-confirm', link: hit.link }]
+  if (isPublish(hit) && hit.isWithheld && hit.transaction === undefined) return [unconfirmed(hit)]
   const [first, ...later] = calls.filter((call) => call.message && callerOf(call.link) === callerOf(hit.link))
   // What a service does before its first message is no work for one. If it has published first, it may have got a reply.
   if (first === undefined || !isDelivery(first) || first.atMs > hit.atMs) return []
@@ -66,6 +78,11 @@ export function explainLoss(faults: readonly FaultOnCall[], { calls }: Try): Los
   const why = whyDropped(last)
   return why ? [{ why, link: last.link }] : []
 }
+
+const unconfirmed = (publish: SeenCall): LostMessage => ({
+  why: hasRisk(publish, 'no-confirms') ? 'no-confirms' : 'unheeded-confirm',
+  link: publish.link,
+})
 
 /** The risks of a message that its consumers have had explain nothing. */
 function lostInRestart(calls: readonly SeenCall[]): LostMessage[] {

@@ -126,6 +126,13 @@ describe('a message', () => {
     expect(explainLoss(lost.faults, lost)).toEqual([{ why: 'no-confirms', link: 'app->broker' }])
   })
 
+  it('that is published after the answer is lost by its publisher if the broker has gone by then', () => {
+    const restart = { link: 'app->broker', call: 'PUBLISH orders', nth: 1, fault: 'restart-callee' } as const
+    expect(explainLoss([restart], sent(202, []), sent(202, [publish]).calls)).toEqual([
+      { why: 'unheeded-confirm', link: 'app->broker' },
+    ])
+  })
+
   it('doesn’t explain what its consumer has lost before it came', () => {
     const lost = sent(202, [lostCall(insert), publish, deliver])
     expect(explainLoss(lost.faults, lost)).toEqual([])
