@@ -87,7 +87,7 @@ function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedR
 }
 
 function foundInRounds({ rounds = [] }: LongRecords, plan: Plan, run: TimedRun): Found {
-  const judged = judgeTimeouts(plan, rounds)
+  const judged = judgeTimeouts(plan, rounds, run.closing?.end)
   const timeouts = { ...judged, links: judged.links.map((one) => ({ ...one, ...unreadOn(one.link, run) })) }
   const links = [...new Set(timeouts.not_measured.flatMap(({ link }) => link ?? []))]
   const sentence = message.timeouts.notMeasured.inShort(links)

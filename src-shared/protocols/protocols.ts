@@ -54,6 +54,8 @@ export interface ProtocolTraits {
   sendsOnlyCalls: boolean
   /** Each call can say how long its caller will wait. One that doesn't has no deadline. */
   statesDeadlines: boolean
+  /** Clients commonly set a timeout for each call, so the wait of one call says nothing about another. */
+  timesEachCall: boolean
   /** Pings still pass while one call of a connection gets no answer, so keepalive notices only a dead connection. */
   pingsBesideCalls: boolean
   /** A caller gives up a call without closing its connection. */
@@ -95,6 +97,7 @@ const UNREAD: ProtocolTraits = {
   namesStatuses: false,
   sendsOnlyCalls: false,
   statesDeadlines: false,
+  timesEachCall: false,
   pingsBesideCalls: false,
   cancelsCalls: false,
   waitsForServer: false,
@@ -127,6 +130,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   http: {
     ...UNREAD,
     title: 'HTTP',
+    timesEachCall: true,
     callsApplication: true,
     namedBy: 'route',
     hasStatuses: true,
@@ -136,6 +140,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   grpc: {
     ...UNREAD,
     title: 'gRPC',
+    timesEachCall: true,
     statesDeadlines: true,
     pingsBesideCalls: true,
     cancelsCalls: true,
@@ -181,6 +186,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   mongodb: {
     ...UNREAD,
     title: 'MongoDB',
+    timesEachCall: true,
     waitsForServer: true,
     namedBy: 'statement',
     hasTransactions: true,
@@ -202,6 +208,7 @@ const TRAITS: Record<Speaks, ProtocolTraits> = {
   amqp: {
     ...UNREAD,
     title: 'AMQP',
+    timesEachCall: true,
     namedBy: 'statement',
     hasTransactions: true,
     dataIn: 'queues',

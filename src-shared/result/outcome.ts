@@ -28,7 +28,14 @@ import { isOfEntry } from './facts/faults'
 import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
 import { faultName } from './words/fault-name'
 import { searchFigures } from './sections/call-by-call'
-import { conclusiveTimeouts, flagsHeadline, hasOtherUnmet, measuredSentence, tallyFlags } from './timeouts/headline'
+import {
+  conclusiveTimeouts,
+  flaggedSoFar,
+  flagsHeadline,
+  hasOtherUnmet,
+  measuredSentence,
+  tallyFlags,
+} from './timeouts/headline'
 import { count, duration, factor, rate } from './words/numbers'
 import { observedTime, responseFigure } from './words/times'
 import { endOfWarmUp, loweredLoad } from './words/warm-up'
@@ -152,7 +159,7 @@ function decisionOf(report: Report): Message {
       if (all === 0) return headlineOf(report) === 'PLAYGROUND' ? tell.playground : tell.noExpectations
       if (report.timeouts?.inconclusive) {
         const cause = end === 'ERRORED' && stopped_by ? [stopped_by] : []
-        return message.grammar.sentences([report.timeouts.inconclusive, ...cause])
+        return message.grammar.sentences([...flaggedSoFar(report.timeouts), report.timeouts.inconclusive, ...cause])
       }
       const open = expectations.filter(({ held, unexercised }) => held === null && !unexercised).map(expectationName)
       const ended =

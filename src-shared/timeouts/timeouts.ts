@@ -67,7 +67,7 @@ export interface CallTimeouts extends CallOnLink {
   no_wait?: NoWait
   /** absent = it states none, and its protocol has no way to */
   deadline?: Deadline
-  /** after a reset of the one connection that its caller keeps to a broker; absent = the caller has exited */
+  /** after a reset of the one connection that its caller keeps to a broker; absent = the caller has exited, or a restart didn't help either */
   reconnect?: { is_seen: boolean; watched_ms: number }
   /** `connect`, `dead` and `refused` are measured with one call of each link */
   waits: Partial<Record<WaitKind, Wait>>
@@ -98,12 +98,17 @@ export interface OuterDeadline {
   link: string
   /** what was left of it when the inner call began */
   left_ms: number
-  /** the inner deadline, compared with that. `same`: it is passed on. None counts as `longer` */
-  inner: 'shorter' | 'same' | 'longer'
+  /**
+   * The inner deadline, compared with that. None counts as `longer`.
+   * - `same`: it is passed on.
+   * - `margin`: it is a little shorter, or shorter by the same time in requests with different deadlines.
+   */
+  inner: 'shorter' | 'margin' | 'same' | 'longer'
 }
 
-/** Whether a call has no timeout of its own, but the rest of its outer call's. */
-export const inheritsDeadline = ({ deadline }: CallTimeouts): boolean => deadline?.outer?.inner === 'same'
+/** Whether a call has no timeout of its own, but the rest of its outer call's. A proven setting shows that a margin is none. */
+export const inheritsDeadline = ({ deadline, setting }: CallTimeouts): boolean =>
+  deadline?.outer?.inner === 'same' || (deadline?.outer?.inner === 'margin' && !setting)
 
 export interface Wait {
   /** when the caller gave up; null = it didn't within `watched_ms` */
@@ -219,6 +224,7 @@ export interface NestedCall extends CallOnLink {
   /** false = the outer call is answered without waiting for it, as with the work of a queue */
   is_awaited: boolean
   is_fallback?: true
+  no_wait?: NoWait
   /** without a fault, since the request was sent */
   at_ms: number
   usual_ms: number
@@ -244,12 +250,16 @@ export interface NotMeasured {
   sentence: Text
 }
 
-/** Returns the figures that hold for a call. Of a store, one statement stands for all. */
-export function figuresOf({ links }: Pick<Timeouts, 'links'>, { link, call }: CallOnLink): CallTimeouts | undefined {
+/** Returns the figures that hold for a call. One statement stands for all, unless clients set a timeout for each call. */
+export function figuresOf(
+  { links }: Pick<Timeouts, 'links'>,
+  { link, call, no_wait }: CallOnLink & Pick<NestedCall, 'no_wait'>,
+): CallTimeouts | undefined {
   const { calls = [], protocol } = links.find((one) => one.link === link) ?? {}
+  if (no_wait) return calls.find((one) => one.call === call && one.no_wait)
   const timed = calls.filter(({ waits }) => waits.answer)
   const own = calls.find((one) => one.call === call && (one.waits.answer ?? one.no_wait))
-  return own ?? (traitsOf(protocol).callsApplication ? undefined : timed[0])
+  return own ?? (traitsOf(protocol).timesEachCall ? undefined : timed[0])
 }
 
 /** Whether one edit changes both. Services may share a line, as in an env file or an anchor. */

@@ -7,7 +7,7 @@ import { isWhole, readReaction } from './reactions'
 import { measureSlow } from './slow'
 import type { Answered, Survey } from './survey'
 import { ancestorsOf, endOf, keyOf, type Trace } from './traces'
-import { AT_ONCE_MS, hasReachedDeadline, isLonger, mayBeCanceled, outerLeftMs, readWait } from './waits'
+import { AT_ONCE_MS, hasReachedDeadline, isLonger, mayBeCanceled, mayBeDueToPool, outerLeftMs, readWait } from './waits'
 
 /** Returns the traces that answer a question about a call, the latest first. */
 export const answersTo = ({ asked }: Survey, target: Target, wanted: QuestionKind): Answered[] =>
@@ -25,7 +25,7 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
   const isShielded = shielded && !(mayBeCanceled(shielded) && hasOuterDeadline(shielded))
   const answer = ownWait(silence, waitIn(silence), isShielded ? waitIn(shielded) : null)
   const waits = {
-    connect: waitIn(latest('connect')),
+    connect: waitIn(answersTo(survey, target, 'connect').find(isOwnConnect)),
     answer,
     stall: bodyWait(waitIn(latest('stall')), answer),
     trickle: bodyWait(waitIn(latest('trickle')), answer),
@@ -75,6 +75,9 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
     ...(slow && { slow }),
   }
 }
+
+/** A wait that a pool may have decided counts only once it was asked about alone, which may never happen. */
+const isOwnConnect = (trace: Trace): boolean => trace.sending.isAlone === true || !mayBeDueToPool(trace)
 
 function present<Key extends string, Value>(all: Record<Key, Value | null>): Partial<Record<Key, Value>> {
   return Object.fromEntries(Object.entries(all).filter(([, value]) => value !== null)) as Partial<Record<Key, Value>>

@@ -6,6 +6,7 @@ import { traitsOf } from '@shared/protocols/protocols'
 import {
   type CallTimeouts,
   figuresOf,
+  inheritsDeadline,
   type LinkTimeouts,
   outerCalls,
   type Reaction,
@@ -70,7 +71,7 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
 
   'inner-timeout'({ call, caller, name, outer }) {
     // A deadline that is passed on is no timeout of this caller, and a longer one has its own flag.
-    if ((call.deadline?.outer?.inner ?? 'shorter') !== 'shorter') return null
+    if (inheritsDeadline(call) || call.deadline?.outer?.inner === 'longer') return null
     const timeoutMs = call.waits.answer?.ms ?? null
     if (!outer || timeoutMs === null || timeoutMs < outer.timeoutMs * (1 - TOLERANCE)) return null
     const goesOn = call.goes_on.after_caller === true

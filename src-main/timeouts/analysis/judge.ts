@@ -5,6 +5,7 @@ import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import type { Round, Target } from '@shared/run/records/round'
+import type { RunEnd } from '@shared/run/report'
 import type { CallTimeouts, LinkTimeouts, NotMeasured, Timeouts } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS } from '@shared/vocabulary/timeouts'
 import { traitsOf } from '@shared/protocols/protocols'
@@ -21,7 +22,7 @@ import { mayBeCanceled } from './waits'
 const say = message.timeouts.notMeasured
 
 /** @param plan has `timeouts` */
-export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
+export function judgeTimeouts(plan: Plan, rounds: readonly Round[], end: RunEnd | undefined): Timeouts {
   const section = plan.timeouts!
   const survey = surveyRounds(section, rounds)
   const wanted = section.links ?? linkNames(plan.cluster)
@@ -32,19 +33,21 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[]): Timeouts {
     idle?.after_ms ?? 0,
   ])
   const isComplete = rounds.at(-1)?.purpose === 'end'
+  // Only the budget lets a run complete before its measurement has.
+  const isOverBudget = !isComplete && end === 'COMPLETED'
+  const early = isComplete ? null : isOverBudget ? say.overBudget(section.budgetMs) : say.endedEarly
   const [first, last] = [rounds[0], rounds.at(-1)]
   return {
     links,
     flags: findFlags(measured),
     requests: measured.requests,
     not_measured: [
-      ...(isComplete ? [] : [{ sentence: say.endedEarly }]),
+      ...(early ? [{ sentence: early }] : []),
       ...failedRequests(section.requests, survey),
       ...wanted.flatMap((link) => gapsOf(link, links, survey, isComplete).map((sentence) => ({ link, sentence }))),
     ],
     ...(section.slow === null && isComplete && { advice: adviseOn(measured, plan) }),
-    inconclusive:
-      wanted.length === 0 ? say.noLinks : links.length === 0 ? say.nothing : isComplete ? null : say.endedEarly,
+    inconclusive: wanted.length === 0 ? say.noLinks : links.length === 0 && !isOverBudget ? say.nothing : early,
     longest_ms: section.longestMs,
     longest_wait_ms: Math.max(0, ...waitsMs),
     took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,

@@ -4,6 +4,7 @@ import { median } from '@shared/stats/quantiles'
 import type { NestedCall, RequestCalls } from '@shared/timeouts/timeouts'
 import { answersTo } from './calls'
 import type { Survey } from './survey'
+import { noWaitOf } from './targets'
 import { endsWithin, keyOf, type Trace, type TracedCall } from './traces'
 
 const tenths = (ms: number): number => Math.round(ms * 10) / 10
@@ -37,12 +38,24 @@ interface Place {
 const isTarget = ({ targets }: Survey, call: TracedCall, name: string): boolean =>
   targets.some((target) => keyOf(target) === keyOf(call) && target.request === name)
 
-/** A route is listed once, and so are all statements to one store. */
+const isWork = ({ kind }: TracedCall): boolean => kind === 'read' || kind === 'write' || kind === 'delivery'
+
+/** Returns the calls of each row. Statements to one store share a row, unless each may have a timeout of its own. */
+function groupsOf(siblings: readonly TracedCall[]): TracedCall[][] {
+  const rowOf = (call: TracedCall): string => {
+    const { callsApplication, timesEachCall } = traitsOf(call.protocol)
+    if (callsApplication || (timesEachCall && isWork(call))) return keyOf(call)
+    const work = timesEachCall && siblings.find((one) => one.link === call.link && isWork(one))
+    return work ? keyOf(work) : call.link
+  }
+  return [...Map.groupBy(siblings, rowOf).values()]
+}
+
 function rowsOf(siblings: readonly TracedCall[], place: Place): NestedCall[] {
   const { trace, own, depth, failed } = place
-  const groups = Map.groupBy(siblings, (call) => (traitsOf(call.protocol).callsApplication ? keyOf(call) : call.link))
-  return [...groups.values()].flatMap((same) => {
-    const first = same.find(({ kind }) => kind === 'read' || kind === 'write') ?? same[0]!
+  return groupsOf(siblings).flatMap((same) => {
+    const first = same.find(({ kind }) => kind === 'read' || kind === 'write') ?? same.find(isWork) ?? same[0]!
+    const noWait = noWaitOf(first)
     const target = place.survey.targets.find(
       (one) => keyOf(one) === keyOf(first) && one.request === trace.sending.request,
     )
@@ -52,6 +65,7 @@ function rowsOf(siblings: readonly TracedCall[], place: Place): NestedCall[] {
       depth,
       is_awaited: target ? !target.isLate : endsWithin(first, first.parent),
       ...(failed.length > 0 && { is_fallback: true }),
+      ...(noWait && { no_wait: noWait }),
       at_ms: tenths(first.atMs - trace.sending.atMs),
       usual_ms: tenths(first.tookMs),
     }

@@ -2,6 +2,7 @@
 import { traitsOf } from '@shared/protocols/protocols'
 import type { RoundCall, Target } from '@shared/run/records/round'
 import { median } from '@shared/stats/quantiles'
+import type { NoWait } from '@shared/timeouts/timeouts'
 import type { Fallbacks } from './fallbacks'
 import { ancestorsOf, endOf, endsWithin, keyOf, type Trace, type TracedCall } from './traces'
 
@@ -71,8 +72,11 @@ function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Ta
   }
 }
 
+export const noWaitOf = ({ isPushed, ending }: Pick<RoundCall, 'isPushed' | 'ending'>): NoWait | null =>
+  isPushed ? 'pushed' : ending === 'sent' ? 'unconfirmed' : null
+
 function factsOf({ link, call, protocol, kind, isPushed, ending, stream, message, isStreaming }: RoundCall) {
-  const noWait = isPushed ? 'pushed' : ending === 'sent' && 'unconfirmed'
+  const noWait = noWaitOf({ isPushed, ending })
   return {
     link,
     call,

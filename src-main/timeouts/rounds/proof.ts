@@ -3,7 +3,7 @@ import { callerOf } from '@shared/call-by-call/settings'
 import { errorText, FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Question } from '@shared/run/records/round'
-import { inheritsDeadline, type TimeoutSetting } from '@shared/timeouts/timeouts'
+import type { TimeoutSetting } from '@shared/timeouts/timeouts'
 import { giveValues } from '../../cluster/new-values'
 import { AT_ONCE_MS } from '../analysis/waits'
 import type { Asking } from './asking'
@@ -26,7 +26,7 @@ export async function proveSettings(bench: Bench, asking: Asking, environment: S
   const matched = timedCalls(bench).flatMap((one) => {
     const timeoutMs = one.call.waits.answer!.ms
     const settings =
-      timeoutMs === null || inheritsDeadline(one.call)
+      timeoutMs === null || one.call.deadline?.outer?.inner === 'same'
         ? []
         : environment.settingsMatching(callerOf(one.target.link), timeoutMs)
     return settings.length > 0 ? { ...one, settings } : []

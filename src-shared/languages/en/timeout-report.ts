@@ -10,7 +10,10 @@ export const timeoutReport = {
     flags > 0 ? plural(flags, 'flag') : isComplete ? 'No flags' : 'No flags, but gaps',
   measured: (links: number, flagged: number, tookMs: number, longestWaitMs: number) =>
     `Measured ${plural(links, 'link')} in ${duration(tookMs)} (longest wait: ${duration(longestWaitMs)}); ${flagged === 0 ? 'none' : flagged} ${flagged > 1 ? 'are' : 'is'} flagged.`,
+  flaggedSoFar: (flags: number, links: number) => `Found ${plural(flags, 'flag')} on ${plural(links, 'link')} so far.`,
   next: {
+    budget:
+      'To measure the rest, give it more time with `--set timeouts.budget=TIME`, or fewer requests with `--only`.',
     flagged: 'Fix the flags from the top, and measure again.',
     open: 'Fix the causes under Not measured, and measure again.',
     stopped: 'Measure again, and let it finish.',
@@ -72,6 +75,8 @@ export const timeoutReport = {
     waitsForWork: 'waits for work',
     canceled: 'canceled by its caller',
     inherited: 'deadline passed on',
+    withMargin: 'ends before the outer deadline',
+    borrowed: (call: string) => `assumed from ${call}`,
     flags: (numbers: readonly number[]) => `${numbers.length === 1 ? 'flag' : 'flags'} ${numbers.join(', ')}`,
     caption:
       'Each bar is one attempt, up to its timeout, and each gap is a pause. An arrow means that the wait had not ended. A bar is hollow and red after an outer caller has given up. Each request has its own scale.',
@@ -148,6 +153,8 @@ export const timeoutReport = {
       comparison: {
         shorter: (link: string, leftMs: number) =>
           `It is shorter than the ${duration(leftMs)} that were left on ${link}.`,
+        margin: (link: string, leftMs: number) =>
+          `It looks like the ${duration(leftMs)} that were left on ${link}, less a margin.`,
         same: (link: string, leftMs: number) => `It equals the ${duration(leftMs)} that were left on ${link}.`,
         longer: (link: string, leftMs: number) => `Only ${duration(leftMs)} were left on ${link}.`,
       },

@@ -100,6 +100,7 @@ export const timeouts = {
         ? `Some timeouts of ${listed(links)} were not measured.`
         : 'The calls of some requests were not measured.',
     endedEarly: 'The measurement ended early, so some waits and settings are missing.',
+    overBudget: (ms: number) => `The budget of ${duration(ms)} was used up, so some waits and settings are missing.`,
     nothing: 'No timeout was measured.',
     noLinks: 'No service calls another one, so there is no timeout to measure.',
     unsentRequest: (request: string) =>

@@ -9,7 +9,9 @@ export const timeoutReport: typeof en.timeoutReport = {
   headline: (flags, isComplete) => (flags > 0 ? `${flags} 个标记` : isComplete ? '没有标记' : '没有标记，但未测全'),
   measured: (links, flagged, tookMs, longestWaitMs) =>
     `用 ${duration(tookMs)} 测量了 ${links} 条链路（最长等待 ${duration(longestWaitMs)}），${flagged === 0 ? '都没有被标记' : `其中 ${flagged} 条被标记`}。`,
+  flaggedSoFar: (flags, links) => `目前已在 ${links} 条链路上发现 ${flags} 个标记。`,
   next: {
+    budget: '要测量其余部分，请用 `--set timeouts.budget=TIME` 增加时间，或用 `--only` 减少请求。',
     flagged: '从第一个标记开始逐个修复，然后重新测量。',
     open: '查看未测量的部分，排除原因后重新测量。',
     stopped: '重新测量，并让它运行到结束。',
@@ -68,6 +70,8 @@ export const timeoutReport: typeof en.timeoutReport = {
     waitsForWork: '等待任务',
     canceled: '被外层取消',
     inherited: '沿用外层截止时间',
+    withMargin: '在外层截止时间之前结束',
+    borrowed: (call) => `根据 ${call} 推定`,
     flags: (numbers) => `标记 ${numbers.join('、')}`,
     caption:
       '每一段是一次尝试，直到它超时；间隔是停顿。箭头表示等待尚未结束。外层调用方放弃之后的部分画成红色空心。每个请求有自己的刻度。',
@@ -137,6 +141,7 @@ export const timeoutReport: typeof en.timeoutReport = {
       seen: '从调用本身读出。',
       comparison: {
         shorter: (link, leftMs) => `它短于 ${link} 上剩余的 ${duration(leftMs)}。`,
+        margin: (link, leftMs) => `它看起来是 ${link} 上剩余的 ${duration(leftMs)} 减去一段余量。`,
         same: (link, leftMs) => `它等于 ${link} 上剩余的 ${duration(leftMs)}。`,
         longer: (link, leftMs) => `${link} 上只剩 ${duration(leftMs)}。`,
       },

@@ -91,6 +91,7 @@ export const timeouts: typeof en.timeouts = {
   notMeasured: {
     inShort: (links) => (links.length > 0 ? `${listed(links)} 的部分超时没有测量。` : '部分请求的调用没有测量。'),
     endedEarly: '测量提前结束，所以缺少部分等待时间和设置。',
+    overBudget: (ms) => `${duration(ms)} 的预算已用完，所以缺少部分等待时间和设置。`,
     nothing: '没有测到任何超时。',
     noLinks: '没有服务调用其他服务，所以没有可测量的超时。',
     unsentRequest: (request) => `${request} 没有发送，因为它依赖的请求失败了，或运行已经结束。`,

@@ -141,7 +141,8 @@ function rowOf(
   outer: readonly Placed[],
   request: string,
 ): WaterfallRow {
-  const { waits: { answer } = {}, after: { silence } = {}, no_wait: noWait } = figures ?? {}
+  const { waits: { answer } = {}, after: { silence } = {} } = figures ?? {}
+  const noWait = call.no_wait ?? figures?.no_wait
   const isCanceled = answer?.seen === 'canceled'
   const isInherited = figures !== undefined && inheritsDeadline(figures)
   const endsWithOuter = isCanceled || isInherited
@@ -153,10 +154,11 @@ function rowOf(
     )
     .toSorted((a, b) => a.bars[0]!.toMs - b.bars[0]!.toMs)
   const remarks = [
+    answer && figures!.call !== call.call && say.borrowed(figures!.call ?? texts.timeoutReport.link.unnamedCall),
     replaced && say[isOnlyAfterError ? 'fallbackOnError' : 'fallback'](calleeOf(replaced.call.link)),
     outlasted && say.outlasts(callerOf(outlasted.call.link)),
     isCanceled && say.canceled,
-    isInherited && say.inherited,
+    isInherited && say[figures.deadline!.outer!.inner === 'same' ? 'inherited' : 'withMargin'],
     typeof answer?.ms === 'number' && silence?.attempts === null && say.uncounted,
     figures?.kind === 'delivery' ? say.waitsForWork : !call.is_awaited && say.notAwaited,
   ].filter((remark) => typeof remark === 'string')

@@ -38,6 +38,8 @@ export function adviceFor(model: FactSource, facts = deriveFacts(model)): Messag
 
 function afterMeasuring({ flags, inconclusive, not_measured }: Timeouts, report: Report): Message {
   const { next } = message.timeoutReport
+  if (inconclusive !== null && isAbout(inconclusive, 'timeouts.notMeasured.overBudget'))
+    return message.grammar.sentences([...(flags.length > 0 ? [next.flagged] : []), next.budget])
   if (inconclusive !== null) return not_measured.length > 0 ? next.open : next.unexplained
   return flags.length > 0 ? next.flagged : (blindSpotAdvice(report) ?? next.none)
 }

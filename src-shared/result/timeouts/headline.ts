@@ -32,5 +32,11 @@ export function flagsHeadline({ flags, is_complete }: FlagTally): { text: Messag
   return { text: say.headline(flags, is_complete), tone, sign: toneSigns[tone] }
 }
 
+const countLinks = (flags: Timeouts['flags']): number => new Set(flags.map(({ link }) => link)).size
+
+/** The flags of a measurement that has ended early hold all the same. */
+export const flaggedSoFar = ({ flags }: Timeouts): Message[] =>
+  flags.length > 0 ? [say.flaggedSoFar(flags.length, countLinks(flags))] : []
+
 export const measuredSentence = ({ links, flags, took_ms, longest_wait_ms }: Timeouts): Message =>
-  say.measured(links.length, new Set(flags.map(({ link }) => link)).size, took_ms, longest_wait_ms)
+  say.measured(links.length, countLinks(flags), took_ms, longest_wait_ms)

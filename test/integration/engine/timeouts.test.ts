@@ -30,7 +30,7 @@ it('exits with 98 and says so if its budget ends first', { timeout: 120_000 }, a
   const { code, stdout } = await sandbox.run('timeouts', 'shop', '--set', 'timeouts.budget=1s', '--json')
   const { not_measured, flags } = JSON.parse(stdout) as Timeouts
   expect(not_measured.map(({ sentence }) => sentence)).toContain(
-    'The measurement ended early, so some waits and settings are missing.',
+    'The budget of 1 s was used up, so some waits and settings are missing.',
   )
   expect([code, flags]).toEqual([98, []])
 })
