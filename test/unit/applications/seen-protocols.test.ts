@@ -69,14 +69,14 @@ it('an address with grpc:// needs no trial', () => {
   expect(speaksIn(textOf('at: "grpc://127.0.0.1:50051"'))).toBe('grpc')
 })
 
-function examine(...only: string[]) {
-  writeFileSync(join(home, 'system.yaml'), textOf())
+function examine(only: string[] = [], text = textOf()) {
+  writeFileSync(join(home, 'system.yaml'), text)
   return examineSystem({ system: './system.yaml', only, set: [] }, home, dataFolder())
 }
 
 it('the choice of an experiment that only a gRPC server gets names speaks, until gRPC was seen', async () => {
   const refusalOf = (pattern: string) =>
-    examine(pattern).then(
+    examine([pattern]).then(
       () => null,
       ({ remedy }) => remedy,
     )
@@ -86,11 +86,16 @@ it('the choice of an experiment that only a gRPC server gets names speaks, until
   expect(await refusalOf('tally-deploy')).toBeNull()
 })
 
-it('a chosen experiment of a store keeps its row if the service turns out to be a gRPC server', async () => {
+it('a chosen experiment runs, or keeps its row, if the service turns out to be a gRPC server', async () => {
   const links = [{ link: 'gate->tally', protocol: 'grpc' }]
-  const { plan, formerPlan, subject } = withProtocolsOf({ links }, await examine('tally-restarts'))
-  const { asked } = selectExperiments(plan, subject.only, NOTHING_SEEN, formerPlan)
-  expect(asked.map(({ id }) => id)).toEqual(['tally-restarts'])
+  async function select(id: string, text?: string) {
+    const { plan, formerPlan, subject } = withProtocolsOf({ links }, await examine([id], text))
+    return selectExperiments(plan, subject.only, NOTHING_SEEN, formerPlan)
+  }
+  expect((await select('tally-restarts')).experiments).toContainEqual(expect.objectContaining({ id: 'tally-restarts' }))
+  expect((await select('tally-garbled', textOf(undefined, 'http://${tally}'))).asked).toMatchObject([
+    { id: 'tally-garbled' },
+  ])
 })
 
 it('a check-up treats a service as an application once its first run has shown gRPC', async () => {
