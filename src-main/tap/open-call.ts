@@ -63,7 +63,7 @@ export class OpenCall {
   ): Candidate {
     const { name, isLogin = false, isOneWay = false, isPushed = false, message } = this.request
     const isFirstAck = isPushed && answer !== null && !answer.error && !message?.isRedelivered
-    const call = { name, status: answer?.status ?? null, isFirstAck }
+    const call = { name, status: answer?.status ?? null, ...(isFirstAck && { isFirstAck }) }
     return { call, namedBy, isLogin, isOneWay, isEmpty: answer?.isEmpty === true, allows }
   }
 
