@@ -25,7 +25,7 @@ import {
   wayOf,
 } from './calls'
 import type { Footprint } from './footprint'
-import { isLeftWaiting } from './messages'
+import { isFetched, isLeftWaiting } from './messages'
 import { isHarmless } from './outcome'
 import { faultsKey, type Trial } from './trial'
 
@@ -81,7 +81,10 @@ function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosin
     ...on('kill-before', (call) => firstWork.has(call)),
     ...on('kill-caller', (call) => !call.isPushed && hasAnswer(call) && isLasting(call)),
     ...on('kill-before-ack', isAcknowledged),
-    ...on('restart-broker', (call) => isAcknowledged(call) && footprint.calls.includes(call)),
+    ...on(
+      'restart-broker',
+      (call) => isAcknowledged(call) && footprint.calls.includes(call) && !isFetched(call, among),
+    ),
   ]
 }
 

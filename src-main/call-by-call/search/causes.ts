@@ -6,7 +6,7 @@ import { calleeOf, callerOf, restartedBy, victimOf } from '@shared/call-by-call/
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
-import { callsApplication, isInTransaction, isProminent, nameKey, wasAccepted, wasCommitted } from './calls'
+import { callsApplication, isInTransaction, isProminent, isPublish, nameKey, wasAccepted, wasCommitted } from './calls'
 import { effectKey } from './columns'
 import type { Footprint } from './footprint'
 import { explainLoss, type LostMessage } from './messages'
@@ -39,12 +39,14 @@ export function causeOf(suspicion: Suspicion, sent: Try, footprint: Footprint): 
   const last = faults.at(-1)!
   const hit = sent.calls.findLast(({ hitBy }) => hitBy !== undefined)
   const service = restartedBy(last) ?? callerOf((hit ? outermostFailure(hit, sent.calls) : last).link)
+  // If the user has got its error, the publisher has noticed, and the bug is in how it treats the repeat.
+  const isFailedPublish = isByRepeat && hit !== undefined && isPublish(hit)
   return {
     service,
     isKilled: victimOf(last) === service,
     resent: kind === 'done-twice' && !isByRepeat ? (resentCalls(sent, footprint)[0]?.call ?? null) : null,
     tornIn: kind === 'half-done' ? tornStore(suspicion, sent, footprint) : null,
-    lostMessage: kind === 'lost' && !isByRepeat ? explainLoss(faults, sent, footprint.calls) : [],
+    lostMessage: kind === 'lost' && !isFailedPublish ? explainLoss(faults, sent, footprint.calls) : [],
     missing: differences.filter(({ count, expected }) => count < expected).map(effectKey),
     isProminent: hit === undefined || isProminent(hit),
   }

@@ -21,6 +21,26 @@ export const isLeftWaiting = (call: SeenCall, calls: readonly SeenCall[]): boole
   isPublish(call) && deliveriesOf(call, calls).length === 0
 
 /**
+ * Whether a consumer asks for an earlier message as a part of the request. If it doesn't get it, the message waits for the
+ * next request, so its absence shows no loss.
+ */
+export function isFetched(delivery: SeenCall, calls: readonly SeenCall[]): boolean {
+  const before = calls.slice(0, calls.indexOf(delivery))
+  const isOwn = before.some((call) => isPublish(call) && call.message!.hash === delivery.message?.hash)
+  return isDelivery(delivery) && !isOwn && before.some((call) => call.link === delivery.link && !call.message)
+}
+
+/** Whether a fault has kept a fetched message from its consumer, and the broker still has it. */
+export const isLeftUnfetched = ({ calls }: Try): boolean =>
+  calls.some(
+    (call) =>
+      call.isWithheld &&
+      isFetched(call, calls) &&
+      !hasRisk(call, 'auto-ack') &&
+      !deliveriesOf(call, calls).some(wasTaken),
+  )
+
+/**
  * Returns the links whose consumers have lost their connections through a fault, and have not had their usual messages
  * since. Such a message may only be waiting for its consumer.
  *

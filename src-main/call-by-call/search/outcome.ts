@@ -21,6 +21,7 @@ import { type Certainty, extentOf, isReadable, isShown, isSuccess } from './exte
 import type { Footprint } from './footprint'
 import { isNewView } from './incidental'
 import { applyingEntries, covers } from './intended'
+import { isLeftUnfetched } from './messages'
 import { questionAbout } from './questions'
 import { lackingIn } from './shapes'
 import type { Suspicion } from './suspicion'
@@ -100,6 +101,7 @@ function compare(attempt: RequestAttempt, footprint: Footprint, isIdempotent: bo
   // Work that is still going on may yet complete the footprint.
   if (!isQuiet && once.missing.length > 0) return { kind: 'unknown' }
   if (isSuccess(answer)) {
+    if (isLeftUnfetched(first!)) return { kind: 'unknown' }
     const isUsualStatus = answer.status === footprint.example.answer.status
     const lacking = isUsualStatus ? lackingIn(answer.shape ?? '', footprint.content) : []
     // An answer that lacks content may also lack the id by which a reading request would find the new thing.

@@ -153,7 +153,7 @@ export function seenLinks({ cluster: { services } }: Plan, run: TimedRun, around
       unusual,
       traffic,
       isFeed: pushes.unasked(isCalm).filter(isUnderLoad).length >= PUSHES_MIN,
-      isUnrefusable: traitsOf(protocol).errors.includes('nack') && !own.hasRefusable,
+      isUnrefusable: traitsOf(protocol).transientError === 'nack' && !own.hasRefusable,
       blind: [
         ...timesDown(called, around.spans).map((interval) => ({ ...interval, why: 'refused' as const })),
         ...timesCut(caller, called, around, run.horizonMs),

@@ -71,7 +71,7 @@ export function sequenceOf(title: string, sent: Sent, rowsMax: number): Sequence
   const lanes = [...new Set(steps.flatMap(({ arrow }) => (arrow ? [arrow.from, arrow.to] : [])))]
   return {
     title,
-    lanes: lanes.map((lane) => (lane === USER ? say.user : lane)),
+    lanes: lanes.map((lane) => (lane !== USER ? lane : lanes.includes(say.user) ? `(${say.user})` : say.user)),
     rows: steps.map(({ arrow, routine: _, ...row }) => ({
       ...row,
       arrow: arrow && { ...arrow, from: lanes.indexOf(arrow.from), to: lanes.indexOf(arrow.to) },

@@ -78,6 +78,23 @@ describe('a message', () => {
     expect(run.judged().findings.map(({ kind }) => kind)).toEqual(['lost', 'half-done'])
   })
 
+  describe('that a request fetches', () => {
+    const subscribe = amqp('worker->broker basic.consume orders', { kind: 'housekeeping', isChanging: undefined })
+    const run = () => new Run().learns('fetch', sent(200, [subscribe, deliver, insert], { orders: 1 }))
+
+    it('is not lost if it doesn’t come, because the next request gets it', () => {
+      const empty = sent(200, [subscribe, { ...lostCall(deliver), broken: 'lost-delivery' }])
+      expect(run().confirms(empty).judged()).toMatchObject({ findings: [], tally: { unknown: 1 } })
+    })
+
+    it('is lost if it is acknowledged before its work fails', () => {
+      const { evidence } = run()
+        .confirms(sent(500, [subscribe, deliver, lostCall(insert)]), sent(200, [subscribe]))
+        .judged()
+      expect(evidence).toContain('worker acknowledged the message although')
+    })
+  })
+
   it('is awaited after a fault on its consumer’s link, until it has come again', () => {
     const usual = sent(202, [publish, deliver]).calls
     expect(linksAwaitingMessages(sent(202, [publish, lostCall(deliver)]), usual)).toEqual(['worker->broker'])
