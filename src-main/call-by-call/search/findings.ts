@@ -26,7 +26,7 @@ interface Bug {
   results: Confirmed[]
 }
 
-/** Returns the findings, also intended ones and questions, with the gravest kind first. */
+/** Returns the findings, also intended ones and questions, the gravest first. */
 export function findingsOf({ requests }: Survey): (EffectFinding | EffectQuestion)[] {
   const bugs = requests.flatMap((request) =>
     byBug(
