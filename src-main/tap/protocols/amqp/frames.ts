@@ -1,5 +1,5 @@
 /** Reads and writes the frames of AMQP 0-9-1 (§4.2). A frame is one message to the tap. */
-import type { MessageReader } from '../protocol'
+import { PartReader } from './part-reader'
 
 export const FRAME = { method: 1, header: 2, body: 3, heartbeat: 8 } as const
 const FRAME_TYPES: readonly number[] = Object.values(FRAME)
@@ -30,40 +30,22 @@ export interface FrameHandler {
   bodyEnded(channel: number): void
 }
 
-export class FrameReader implements MessageReader {
-  state: MessageReader['state'] = 'idle'
+export class FrameReader extends PartReader {
+  /** A payload includes the end of its frame. */
   private part: 'greeting' | 'prefix' | 'payload'
-  /** the bytes that the part still lacks. A payload includes the end of its frame */
-  private left: number
-  private pieces: Buffer[] = []
   private type = 0
   private channel = 0
 
   constructor(private readonly handler: FrameHandler) {
+    super()
     this.part = handler.greeted ? 'greeting' : 'prefix'
     this.left = handler.greeted ? GREETING_BYTES : PREFIX_BYTES
   }
 
-  read(bytes: Buffer, from: number): number {
-    let at = from
-    if (this.state === 'idle') this.state = 'head'
-    try {
-      while (at < bytes.length && (this.state === 'head' || this.state === 'body')) {
-        const piece = bytes.subarray(at, at + this.left)
-        at += piece.length
-        this.left -= piece.length
-        if (this.state === 'body') this.readBody(piece)
-        else this.readHead(piece)
-      }
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error
-      this.state = 'broken'
-      this.pieces = []
-    }
-    return at
+  protected readPiece(piece: Buffer): void {
+    if (this.state === 'body') this.readBody(piece)
+    else this.readHead(piece)
   }
-
-  close(): void {} // no frame ends with the connection
 
   private readHead(piece: Buffer): void {
     if (this.left > 0) {

@@ -1,6 +1,6 @@
 /** Reads and writes the frames of AMQP 1.0 (§2.3). A frame, or the header of a layer, is one message to the tap. */
 import { check, unsigned } from '../amqp/frames'
-import type { MessageReader } from '../protocol'
+import { PartReader } from '../amqp/part-reader'
 import { Value } from './values'
 
 /** Each side sends the first before SASL, if there is any, and the second before `open`. */
@@ -29,38 +29,22 @@ export interface FrameHandler {
   frame(channel: number, performative: Value, payload: Buffer): Rest | void
 }
 
-export class FrameReader implements MessageReader {
-  state: MessageReader['state'] = 'idle'
+/** The parts of a frame are its prefix, its head and the rest. */
+export class FrameReader extends PartReader {
   private isGreeted = false
   private prefix: Buffer | null = null
-  private pieces: Buffer[] = []
-  /** the bytes that the prefix, the head or the rest still lacks */
-  private left = PREFIX_BYTES
   private rest: Rest | void = undefined
 
-  constructor(private readonly handler: FrameHandler) {}
-
-  read(bytes: Buffer, from: number): number {
-    let at = from
-    if (this.state === 'idle') this.state = 'head'
-    try {
-      while (at < bytes.length && (this.state === 'head' || this.state === 'body')) {
-        const piece = bytes.subarray(at, at + this.left)
-        at += piece.length
-        this.left -= piece.length
-        if (this.state === 'body') this.rest?.add(piece)
-        else this.pieces.push(piece)
-        if (this.left === 0) this.endPart()
-      }
-    } catch (error) {
-      if (!(error instanceof RangeError)) throw error
-      this.state = 'broken'
-      this.pieces = []
-    }
-    return at
+  constructor(private readonly handler: FrameHandler) {
+    super()
+    this.left = PREFIX_BYTES
   }
 
-  close(): void {} // no frame ends with the connection
+  protected readPiece(piece: Buffer): void {
+    if (this.state === 'body') this.rest?.add(piece)
+    else this.pieces.push(piece)
+    if (this.left === 0) this.endPart()
+  }
 
   private endPart(): void {
     if (this.state === 'head') {
