@@ -118,7 +118,7 @@ function settled(sources: Sources): Battery {
   }
   // Each pass but the last adds an id, and the battery is finite.
   for (;;) {
-    const battery = rowsOf({ control, runs }, sources)
+    const battery = rowsOf({ control, timeouts: null, runs }, sources)
     const isOpen = (id: string): boolean => battery.rows.some((row) => row.experiment.id === id && row.need !== null)
     const awaited = battery.rows.flatMap(({ experiment }) => experiment.after ?? [])
     const over = awaited.filter((id) => !runs.has(id) && !isOpen(id))
@@ -132,7 +132,15 @@ function rowsOf(seen: EarlierResults, sources: Sources): Battery {
   const { experiments, probe, gone, asked } = selectExperiments(plan, subject.only, seen, formerPlan)
   const description = descriptionFor(plan, systems)
   const promises = promisesOf(description)
-  const shortest = { text, plan, description, isStrict, control: seen.control, faultMs: shortestFaultMs(promises) }
+  const shortest = {
+    text,
+    plan,
+    description,
+    isStrict,
+    control: seen.control,
+    timeouts: seen.timeouts,
+    faultMs: shortestFaultMs(promises),
+  }
   const context = { ...sources, seen, probe }
   const probes = experiments.filter(({ id }) => id === probe).flatMap((one) => attemptsAt(one, shortest, context))
   const probed = probes.at(-1)?.runs.find(isUsableRun)

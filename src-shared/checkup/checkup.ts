@@ -6,7 +6,7 @@ import type { RunEnd } from '../run/report'
 import { type FindingKind, FINDINGS, type RowState, STATES } from '../vocabulary/checkup'
 import type { StudyProgress } from '../run/studies/study'
 import type { CallGraph } from '../services/service'
-import type { AppliedAcceptance, Matrix, NotExamined, Weakness } from './weaknesses'
+import type { AppliedAcceptance, Matrix, NotExamined, Retest, Weakness } from './weaknesses'
 
 /** What a person chooses for a check-up. */
 export interface CheckupSubject {
@@ -18,6 +18,8 @@ export interface CheckupSubject {
   only: string[]
   /** the time for the whole check-up; absent = it takes as long as it needs */
   budgetMs?: number | undefined
+  /** the weaknesses of earlier check-ups that it looks for again. Nothing else runs; absent = it is an ordinary check-up */
+  again?: { weakness: string; retest: Retest }[] | undefined
 }
 
 export interface Finding {

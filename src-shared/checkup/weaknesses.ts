@@ -1,4 +1,5 @@
 /** What a check-up concludes from its rows: the weaknesses, what each request needs, and what was not examined. */
+import type { BrokenCall } from '../call-by-call/effects'
 import type { Acceptance } from '../descriptions/sections/accepted'
 import type { Text } from '../languages/text'
 import type { FindingKind, Reliance, WeaknessKind } from '../vocabulary/checkup'
@@ -34,9 +35,32 @@ export interface Weakness {
   link?: string
   /** the service or node that has to change; absent = the runs don't show which */
   service?: string
+  /** It is no discovery, as that a request needs its database. The headline neither names nor counts it */
+  is_expected?: true
+  /** the error that a service logged meanwhile; absent = none logged a stack trace */
+  logged?: LoggedError
+  /** absent in the results of earlier versions */
+  retest?: Retest
   /** why the description accepts it; absent = it doesn't */
   accepted?: string
 }
+
+/** The gist of a stack trace. */
+export interface LoggedError {
+  service: string
+  /** such as `KeyError: 'price'` */
+  error: string
+  /** the innermost frame in the application's own code, such as `app/orders.py:42`; absent = it has none */
+  place?: string
+  /** the text of that line, if the trace shows it */
+  code?: string
+}
+
+/** What has to run to see whether a weakness is still there. */
+export type Retest =
+  | { kind: 'timeouts'; links: string[]; requests: string[] }
+  | { kind: 'call-by-call'; request: string; faults: BrokenCall[] }
+  | { kind: 'load'; experiment: string }
 
 /** An entry, and what became of it. exceeded: the weakness has a worse symptom. unmatched: it was not found. */
 export type AppliedAcceptance = Acceptance & { state: 'applied' | 'exceeded' | 'unmatched' }

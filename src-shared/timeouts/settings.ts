@@ -8,6 +8,11 @@ export interface TimeoutsSection {
   requests: string[]
   /** the links that are measured, such as `web->payments`; null = all */
   links: string[] | null
+  /**
+   * - `figures`: every wait of each call, idle connections, and the settings behind them.
+   * - `failures`: what a check-up needs. It leaves out the slow measurements, and adds bad answers and `uses`.
+   */
+  ask: 'figures' | 'failures'
   /** how long a caller is left waiting, and a connection idle */
   longestMs: number
   /** nothing begins after this time */

@@ -5,7 +5,7 @@
 import type { Text } from '../languages/text'
 import { type CallKind, type ProtocolName, traitsOf } from '../protocols/protocols'
 import type { UnreadFields } from '../protocols/unread'
-import type { FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
+import type { BadAnswerKind, FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
 import type { SlowOutcome, TimeoutAdvice, ValuePlace } from './advice'
 
 export interface Timeouts {
@@ -15,6 +15,8 @@ export interface Timeouts {
   flags: TimeoutFlag[]
   requests: RequestCalls[]
   not_measured: NotMeasured[]
+  /** one for each request and each link that it uses. Only with `ask: failures` */
+  uses?: LinkUse[]
   /** the range of each timeout, and a value in it */
   advice?: TimeoutAdvice
   /** why the result shows too little to rely on; null = it doesn't */
@@ -73,6 +75,8 @@ export interface CallTimeouts extends CallOnLink {
   waits: Partial<Record<WaitKind, Wait>>
   /** what happens if each attempt fails in this way */
   after: Partial<Record<FailureKind, Reaction>>
+  /** what happens if each attempt acts, but gets a bad answer. Only with `ask: failures`, and where the protocol has one */
+  after_bad_answer?: Partial<Record<BadAnswerKind, Reaction>>
   /** whether the caller still waits for it after the user has left, and after its own caller has timed out */
   goes_on: { after_user?: boolean; after_caller?: boolean }
   /** while it waited, the same request without a fault got no answer either: one worker, or one shared connection */
@@ -160,6 +164,33 @@ export interface Reaction {
   exited?: string[]
   /** afterwards, the caller left the call out for a while, as a circuit breaker does */
   opens_breaker?: true
+  /** absent = the request worked again without a restart, or a process had exited */
+  lasts?: LastingDamage
+  /** when the question was asked, since the load start of the run. It finds the lines that services logged meanwhile */
+  period?: { from_ms: number; to_ms: number }
+}
+
+/** The request went on failing after the fault, until the lab restarted a service. */
+export interface LastingDamage {
+  watched_ms: number
+  /** what the last request before the restart got */
+  user: UserOutcome
+  /** whether that request still made a call on the link */
+  calls_again: boolean
+  /** the code with which that call failed, such as `25P02`; absent = it didn't fail, or has no code */
+  error?: string
+}
+
+/** What the user of a request gets while every call on one link fails. */
+export interface LinkUse {
+  request: string
+  link: string
+  /** a kind that was not tried with this request is absent */
+  after: Partial<Record<FailureKind, UserOutcome>>
+  /** only the first request after a start, or the first one with a key, uses the link */
+  is_cached?: true
+  /** the answer to the user doesn't wait for the link, as with the work of a queue */
+  is_late?: true
 }
 
 export interface UserOutcome {
@@ -173,6 +204,8 @@ export interface UserOutcome {
   /** absent = no answer, or the request is not HTTP */
   status?: number
   after_ms: number
+  /** the answer claims success, but fails the checks of the request or shows a made-up value of the lab */
+  is_wrong?: true
 }
 
 /** What became of the connections of a link that were left idle. */

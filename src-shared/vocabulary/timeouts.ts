@@ -26,6 +26,10 @@ export const isLinkWait = (kind: QuestionKind | WaitKind): kind is LinkWaitKind 
 export const FAILURE_KINDS = ['reset', 'error', 'throttled', 'silence'] as const
 export type FailureKind = (typeof FAILURE_KINDS)[number]
 
+/** `cut`: the connection closes after the head. `garbled`: the status is 200, and the body is an error message. */
+export const BAD_ANSWER_KINDS = ['cut', 'garbled'] as const
+export type BadAnswerKind = (typeof BAD_ANSWER_KINDS)[number]
+
 /** After these, the caller can't know whether its call has acted. */
 export const UNANSWERED_KINDS: readonly FailureKind[] = ['silence', 'reset']
 

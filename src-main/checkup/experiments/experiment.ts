@@ -4,10 +4,14 @@ import type { Plan, PlanNode } from '@shared/plan/plan'
 import type { Report } from '@shared/run/report'
 import type { Description } from '@shared/descriptions/description'
 import type { PlanService } from '@shared/services/service'
+import type { Timeouts } from '@shared/timeouts/timeouts'
 import type { Written } from './metrics'
 
 /** What an experiment tries, with how likely it is to find something. The lowest rank runs first. */
 export const RANKS = {
+  // One request at a time, without a load.
+  timeouts: -2,
+  'call-by-call': -1,
   control: 0,
   // A dependency, as its callers meet it.
   silent: 10,
@@ -28,8 +32,6 @@ export const RANKS = {
   spike: 56,
   'spike-with-errors': 57,
   'spike-with-delays': 58,
-  // One request at a time, without a load.
-  'call-by-call': 59,
   // The processes of a service.
   deployment: 22,
   'start-without': 32,
@@ -96,6 +98,8 @@ export interface Experiment {
   demand: Demand
   /** the ids of the experiments from whose runs it follows; until those are over, it is a placeholder */
   after?: string[]
+  /** It would tell nothing new, so it runs only if `--only` names it. This may change until its `after` are over. */
+  onlyIfNamed?: boolean
   /** Returns how long the judged fault lasts, in ms. */
   lengthMs(basis: Basis): number
   /** Returns the expectations of its plan. The first one that names a fault must name the judged one. */
@@ -123,6 +127,8 @@ export interface Basis {
   faultMs: number
   /** the run without a fault; null = there is none yet */
   control: Report | null
+  /** what single requests have shown about each call; null = that is not known */
+  timeouts: Timeouts | null
   /** true if the check-up passes only with a finished search call by call */
   isStrict?: boolean | undefined
 }
@@ -140,11 +146,16 @@ export interface TimedExperiment extends Basis {
 export interface EarlierResults {
   /** the run without a fault; null = there is none yet */
   control: Report | null
+  /** what single requests have shown about each call; null = that is not known, or not yet */
+  timeouts: Timeouts | null
   /** the usable runs by the id of their experiment: those on fresh systems first, and then the oldest */
   runs: ReadonlyMap<string, readonly Report[]>
 }
 
-export const NOTHING_SEEN: EarlierResults = { control: null, runs: new Map() }
+export const NOTHING_SEEN: EarlierResults = { control: null, timeouts: null, runs: new Map() }
+
+/** The id of the run that measures `EarlierResults.timeouts`, for `after`. */
+export const TIMEOUTS_ID = 'timeouts'
 
 /** A service with its place in the system. */
 export interface Subject {

@@ -16,6 +16,7 @@ export const timeouts = {
     section: 'sends one request at a time and measures the timeouts and retries of its calls, in place of a load',
     requests: 'the requests whose calls are measured',
     links: 'only these links are measured, such as `web->payments`',
+    ask: '`failures` leaves out the slow measurements, and adds bad answers and what each request needs, as in a check-up',
     longest: 'how long a caller is left waiting, and a connection idle',
     budget: 'no measurement begins after this time; by default 10 minutes, or 8 times `longest`',
     metric: 'the number of flags on timeouts and retries',

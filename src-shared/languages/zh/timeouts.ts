@@ -17,6 +17,7 @@ export const timeouts: typeof en.timeouts = {
     section: '每次只发一个请求，测量它各个调用的超时和重试；用来代替负载',
     requests: '要测量其调用的请求',
     links: '只测量这些链路，例如 `web->payments`',
+    ask: '`failures` 省去耗时的测量，并增加错误的应答和每个请求依赖什么，与体检相同',
     longest: '最多让调用方等待多久，让连接空闲多久',
     budget: '超过这个时间后不再开始新的测量；默认为 10 分钟，或 `longest` 的 8 倍',
     metric: '超时和重试方面被标记的问题数',

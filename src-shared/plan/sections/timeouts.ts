@@ -3,7 +3,7 @@ import { message } from '../../languages/message'
 import type { Description } from '../../descriptions/description'
 import { ownWaitMs } from '../../descriptions/sections/promises'
 import type { TimeoutsSection } from '../../timeouts/settings'
-import { duration, text } from '../../yaml/field'
+import { choice, duration, text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import type { Plan } from '../plan'
 import { linkNames } from '../topology/services'
@@ -22,6 +22,10 @@ const longestField = {
   ...duration({ help: help.longest, ...LONGEST_MS, usual: 's' }),
   initial: USUAL_LONGEST_MS,
 }
+const askField = {
+  ...choice({ help: help.ask, options: ['figures', 'failures'] }),
+  initial: 'figures' as const,
+}
 const budgetField = duration({ help: help.budget, min: 1_000, max: 240 * MINUTE_MS, usual: 's' })
 const valuesHelp = message.timeoutValues.help
 const waitsField = duration({ help: valuesHelp.waits, min: 100, max: 15 * MINUTE_MS, usual: 's' })
@@ -32,7 +36,9 @@ const slowField = text({ help: valuesHelp.slow, maxLength: 2_000 })
 export function withTimeouts(plan: Plan, root: PlanMap, description: Description | null): Plan {
   if (!root.has(SECTION)) return plan
   if (root.has('callByCall')) root.source.error(SECTION, say.notBoth, null, root.keyNode(SECTION))
-  const map = root.map(SECTION, { known: ['requests', 'links', 'longest', 'budget', 'waits', 'latency', 'slow'] })
+  const map = root.map(SECTION, {
+    known: ['requests', 'links', 'ask', 'longest', 'budget', 'waits', 'latency', 'slow'],
+  })
   const system = checkOneAtATime(root, SECTION, plan)
   const known = system && linkNames(system.cluster)
   const links = readNames(map, 'links', known, (link) => message.attempts.plan.unknownLink(link, known!))
@@ -48,6 +54,7 @@ export function withTimeouts(plan: Plan, root: PlanMap, description: Description
   const timeouts: TimeoutsSection = {
     requests: readRequests(map, system),
     links: links.length > 0 ? links : null,
+    ask: map.readOr('ask', askField),
     longestMs,
     budgetMs: map.readOptional('budget', budgetField) ?? Math.max(10 * MINUTE_MS, 8 * longestMs),
     promisedMs: map.readOptional('waits', waitsField) ?? ownWaitMs(description),

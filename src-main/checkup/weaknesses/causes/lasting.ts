@@ -47,7 +47,7 @@ export const deadConnections: WeaknessRule = {
       })
     if (experiment.kind !== 'dead-connections') return []
     // A caller that has closed its connections is stuck for another reason.
-    const kept = inUse(experiment.links ?? [], { control: basis.control, runs: new Map() }).filter((link) => {
+    const kept = inUse(experiment.links ?? [], { ...basis, runs: new Map() }).filter((link) => {
       const [during, after] = [linkDuring(report, link), aftermathIn(report)?.links.find((it) => it.link === link)]
       return during?.given_up === 0 && after?.given_up === 0
     })
