@@ -112,7 +112,7 @@ export class CheckupDesign implements Design<Checkup> {
       ),
     )
     const rows = [...own, ...searched.rows]
-    const diagnosis = diagnosisOf(underLoad, rows, basis, searched)
+    const diagnosis = diagnosisOf(underLoad, rows, basis, searched.weaknesses)
     const judged = {
       ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? [], searched.blindSpots),
       ...(this.examined.isStrict && { strict: true as const }),
@@ -137,6 +137,7 @@ export class CheckupDesign implements Design<Checkup> {
       ...(unused.length > 0 && { unused_links: unused }),
       ...(graph && { graph }),
       ...diagnosis,
+      not_examined: [...searched.notExamined, ...diagnosis.not_examined!],
       ...judged,
     }
   }

@@ -8,7 +8,6 @@ import type { Checkup, CheckupRow } from '@shared/checkup/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Weakness } from '@shared/checkup/weaknesses'
 import { type FindingKind, FINDINGS, type WeaknessKind } from '@shared/vocabulary/checkup'
-import type { CallByCallRows } from '../call-by-call'
 import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
 import { type Count, countsOf, isConfirmed, isFresh, missedFor } from '../findings'
@@ -22,27 +21,25 @@ import { closedByLab } from './wording'
 
 const say = message.weaknesses
 
-/** @param rows those of the attempts, and those of the search call by call, which names its own weaknesses */
+/**
+ * @param attempts the experiments under load
+ * @param known the weaknesses that single requests have shown. The result has them too, merged with those of the attempts
+ */
 export function diagnosisOf(
   attempts: readonly ExperimentRuns[],
   rows: readonly CheckupRow[],
   basis: Basis,
-  searched: CallByCallRows,
-): Pick<Checkup, 'weaknesses' | 'matrix' | 'likely_needs' | 'not_examined'> {
+  known: readonly Weakness[],
+): Pick<Checkup, 'weaknesses' | 'not_examined'> {
   const observed = new CheckupObservations(attempts, basis)
   const parts = rows.flatMap((row) => {
     const attempt = attempts.find(({ id }) => id === row.id)
     if (attempt === undefined) return []
     return row.state === 'single-point' ? [singlePoint(row, attempt)] : partsOf(attempt, observed)
   })
-  const [matrix, needs] = [observed.matrix(), observed.needs()]
   return {
-    weaknesses: [...Array.from(Map.groupBy(parts, ({ id }) => id).values(), merged), ...searched.weaknesses].sort(
-      byRank,
-    ),
-    ...(matrix && { matrix }),
-    ...(needs && { likely_needs: needs }),
-    not_examined: [...searched.notExamined, ...notExamined(rows, attempts, basis)],
+    weaknesses: [...Array.from(Map.groupBy(parts, ({ id }) => id).values(), merged), ...known].sort(byRank),
+    not_examined: notExamined(rows, attempts, basis),
   }
 }
 
