@@ -18,9 +18,9 @@ import {
   type Subject,
 } from './experiments/experiment'
 import { withoutFallback } from './experiments/fallbacks'
+import { oneAtATime } from './experiments/one-at-a-time'
 import { underLoad } from './experiments/overload'
 import { onReplicas } from './experiments/replicas'
-import { onSingleCalls } from './experiments/single-calls'
 import { startsWithout } from './experiments/starts'
 import { bounce, powerCut } from './experiments/stores'
 import { aroundTimeouts } from './experiments/timeouts'
@@ -42,11 +42,11 @@ const FAMILIES: Family[] = [
 /** Returns the experiments in the order of their rows. The first has no fault. */
 export const batteryOf = (plan: Plan, seen: EarlierResults = NOTHING_SEEN): Experiment[] => [
   CONTROL,
+  ...oneAtATime(plan),
   ...plan.cluster.services
     .map((service) => subjectOf(service, plan))
     .flatMap((subject) => FAMILIES.flatMap((family) => family(subject, seen))),
   ...underLoad(plan, seen),
-  ...onSingleCalls(plan, seen),
 ]
 
 /** Returns the experiment that shows how long the system needs to replace a dead node; undefined = it has no spare. */

@@ -1,11 +1,7 @@
-/**
- * What a check-up makes of its search call by call. The search is one run, on a system that has had many faults by its
- * end. So each finding gets a row of its own, and is confirmed by its own plan on a fresh system.
- */
+/** What a check-up makes of its search call by call. Each finding gets a row, and a plan that repeats only its faults. */
 import { createHash } from 'node:crypto'
 import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { applyEdits, setValue, valueAt } from '@shared/yaml/edit'
 import { findingPlan } from '@shared/plan/templates/finding-plan'
 import { reasonOf } from '@shared/result/outcome'
 import { answerCommand } from '@shared/result/sections/questions'
@@ -15,14 +11,13 @@ import type { BrokenCall, EffectFinding, Effects } from '@shared/call-by-call/ef
 import { restartedBy } from '@shared/call-by-call/settings'
 import type { Report } from '@shared/run/report'
 import type { CheckupRow } from '@shared/checkup/checkup'
-import type { StudyRuns } from '@shared/run/studies/study'
 import type { NotExamined, Weakness } from '@shared/checkup/weaknesses'
 import { slugOf } from '@shared/descriptions/texts/words'
 import type { FindingKind as EffectKind } from '@shared/vocabulary/call-by-call'
 import type { FindingKind, RowState } from '@shared/vocabulary/checkup'
-import { CHANCES } from './confirmation'
-import type { ExperimentRuns } from './rows'
-import type { PlanWriter, StoredVariant } from './variants'
+import { SEARCH_ID } from './experiments/one-at-a-time'
+import { type ExperimentRuns, type OwnResult, rowWithoutFinding } from './rows'
+import type { PlanWriter } from './variants'
 
 const say = message.checkupCalls
 
@@ -33,86 +28,24 @@ const SYMPTOMS: Record<EffectKind, FindingKind> = {
   'wrong-answer': 'wrong-answers',
 }
 
-/** A finding of the search, with the plan that repeats only its faults. `variant` is also the id of its row. */
-export interface Replay extends StoredVariant {
-  finding: EffectFinding
-}
-
-export const isSearch = ({ experiment }: Pick<ExperimentRuns, 'experiment'>): boolean =>
-  experiment.kind === 'call-by-call'
-
-/** @param search the row of the search; undefined = the check-up has none */
-export function replaysOf(search: ExperimentRuns | undefined, soFar: StudyRuns, writer: PlanWriter): Replay[] {
-  return (search?.runs[0]?.report.effects?.findings ?? []).map((finding) => ({
-    ...writer.variantWith(`${search!.id}-${finding.id}`, soFar, () => planToRun(search!.text, finding)),
-    finding,
-  }))
-}
-
-/** The plan of a stored run needs the outline of its description. */
-const planToRun = (text: string, finding: EffectFinding): string =>
-  applyEdits(findingPlan(text, finding), [(now) => setValue(now, 'cluster.outline', valueAt(text, 'cluster.outline')!)])
-
-/** The search has had the first chance to show the finding. */
-export const isOpen = (replay: Replay): boolean =>
-  replay.plan !== null && confirmingRun(replay) === undefined && replay.runs.length < CHANCES - 1
-
-/** Returns the first run on a fresh system that has shown the finding again. */
-const confirmingRun = ({ runs, finding }: Replay): Report | undefined =>
-  runs
-    .map(({ report }) => report)
-    .find((report) => isUsable(report) && report.effects?.findings.some(({ kind }) => kind === finding.kind))
-
-/** Whether no data showed a finding, and no fresh system did. The late retry of an earlier attempt looks like that. */
-const isDismissed = (replay: Replay): boolean =>
-  replay.finding.certainty === 'risk' &&
-  replay.runs.every(({ report }) => !report.effects?.findings.length) &&
-  replay.runs.filter(({ report }) => isUsable(report) && report.effects?.faults_hit).length >= CHANCES - 1
-
-const noteOf = ({ finding: { request, faults } }: Replay): NotExamined => ({
-  kind: 'requests',
-  names: [request],
-  sentence: say.dismissed(request, faults[0]!.call),
-})
-
-export interface CallByCallRows {
-  /** one for each finding, or else one for the search */
-  rows: CheckupRow[]
-  weaknesses: Weakness[]
-  notExamined: NotExamined[]
-  blindSpots: BlindSpot[]
-}
-
-/** @param forPeople returns the text of a plan as people get it */
-export function resultOfSearch(
-  search: ExperimentRuns | undefined,
-  all: readonly Replay[],
-  forPeople: PlanWriter['forPeople'],
-): CallByCallRows {
-  if (search === undefined) return { rows: [], weaknesses: [], notExamined: [], blindSpots: [] }
+/**
+ * Returns a row for each finding, or else one for the search.
+ * @param forPeople returns the text of a plan as people get it
+ */
+export function resultOfSearch(search: ExperimentRuns, forPeople: PlanWriter['forPeople']): OwnResult {
   const report = search.runs[0]?.report
-  const planOf = (text: string): string => forPeople(text, search.basis.plan.seed)
-  const replays = all.filter((one) => !isDismissed(one))
-  const notExamined = [
-    ...(report ? questionsIn(report) : []),
-    ...(report?.effects && report.effects.faults_hit > 0 ? gapsIn(report.effects) : []),
-    ...all.filter(isDismissed).map(noteOf),
-  ]
-  const gaps = { notExamined, blindSpots: report?.effects ? doubtsAbout(report.effects) : [] }
-  if (replays.length > 0) {
-    const rows = replays.map((replay) => ({
-      ...rowOf(replay, report!),
-      experiment: search.id,
-      plan: planOf(replay.text),
-    }))
-    return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, replays[at]!)), ...gaps }
+  const effects = report?.effects
+  const gaps = {
+    notExamined: [...(report ? questionsIn(report) : []), ...(effects?.faults_hit ? gapsIn(effects) : [])],
+    blindSpots: effects ? doubtsAbout(effects) : [],
   }
-  const [state, sentence] = withoutFinding(search)
-  const row = {
-    ...{ id: search.id, name: search.name, fault: search.experiment.kind, target: null, state, sentence },
-    ...{ finding: null, confirmed: false, findings: [], runs: report ? [report.run] : [] },
-  }
-  return { rows: [{ ...row, plan: state === 'not-tried' ? null : planOf(search.text) }], weaknesses: [], ...gaps }
+  if (!effects?.findings.length)
+    return { rows: [rowWithoutFinding(search, ...withoutFinding(search), forPeople)], weaknesses: [], ...gaps }
+  const rows = effects.findings.map((found) => ({
+    ...rowOf(`${search.id}-${found.id}`, found, report!.run),
+    plan: forPeople(findingPlan(search.text, found), search.basis.plan.seed),
+  }))
+  return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, effects.findings[at]!)), ...gaps }
 }
 
 function withoutFinding({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {
@@ -153,25 +86,20 @@ const isAborted = ({ inconclusive }: Effects): boolean =>
 const isUnclear = ({ inconclusive }: Effects): boolean =>
   inconclusive !== null && isAbout(inconclusive, 'footprints.inconclusive.unclear')
 
-function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
-  const { variant: id, finding: found, runs } = replay
-  const confirmation = confirmingRun(replay)
-  const [finding, confirmed] = [SYMPTOMS[found.kind], confirmation !== undefined]
-  const told = [message.callReport.verdict.one(found.headline, found.condition), found.evidence]
-  const sentence = message.grammar.sentences(confirmed ? told : [...told, message.checkupAgenda.onlyWarm])
-  const counts = { seen: 1 + Number(confirmed), of: 1 + runs.filter(({ report }) => isUsable(report)).length }
+/** The search has seen the finding twice, on a system that was started for it, with a control in between. */
+function rowOf(id: string, found: EffectFinding, run: string): Omit<CheckupRow, 'plan'> {
+  const finding = SYMPTOMS[found.kind]
+  const sentence = message.grammar.sentences([
+    message.callReport.verdict.one(found.headline, found.condition),
+    found.evidence,
+  ])
   const { fault, link } = found.faults[0]!
   const restarted = restartedIn(found)
   const name = restarted === null ? say.ofRequest(found.request) : say.ofRestart(found.request, restarted)
   return {
-    ...{ id, name, fault, target: restarted ?? link, state: 'found', finding, confirmed, sentence },
-    findings: [
-      {
-        ...{ finding, confirmed, ...counts, ...(!confirmed && { only_warm: true }) },
-        ...{ sentence, run: (confirmation ?? search).run, remedies: [] },
-      },
-    ],
-    runs: [search.run, ...runs.map(({ report }) => report.run)],
+    ...{ id, experiment: SEARCH_ID, name, fault, target: restarted ?? link, runs: [run] },
+    ...{ state: 'found', finding, confirmed: true, sentence },
+    findings: [{ finding, confirmed: true, seen: 1, of: 1, sentence, run, remedies: [] }],
   }
 }
 
@@ -179,7 +107,7 @@ function rowOf(replay: Replay, search: Report): Omit<CheckupRow, 'plan'> {
 const restartedIn = ({ faults: [first] }: EffectFinding): string | null => restartedBy(first!)
 
 /** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
-function weaknessOf(row: CheckupRow, { finding: found }: Replay): Weakness {
+function weaknessOf(row: CheckupRow, found: EffectFinding): Weakness {
   const { kind, faults, also, headline, remedy, request, also_in: others = [] } = found
   const shortIdOf = ([first]: readonly BrokenCall[]): string => `${SYMPTOMS[kind]}:${request}:${first!.link}`
   const idOf = (some: readonly BrokenCall[]): string =>
@@ -191,6 +119,7 @@ function weaknessOf(row: CheckupRow, { finding: found }: Replay): Weakness {
     ...{ kind: finding, title: headline, sentence, advice: remedy },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
     ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },
+    retest: { kind: 'call-by-call', request, faults },
   }
 }
 

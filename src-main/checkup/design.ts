@@ -12,14 +12,16 @@ import type { Remedy } from '@shared/descriptions/sections/promises'
 import { needsOf, promisesOf } from './base-plan'
 import { batteryOf } from './battery'
 import { blindSpotsIn } from './blind-spots'
-import { isSearch, resultOfSearch } from './call-by-call'
+import { resultOfSearch } from './call-by-call'
 import { CONTROL } from './experiments/control'
 import { expectedChecks } from './experiments/expectations'
 import { type Experiment, missingIn } from './experiments/experiment'
+import { isOneAtATime } from './experiments/one-at-a-time'
+import { resultOfTimeouts } from './facts/timeouts-run'
 import { withLimitsOfLogins } from './logins'
 import { type Wanted, wantedBy } from './order'
 import { type TimeEstimate, paceOf } from './pace'
-import { type Examined, isUsableRun, notTried, type RowsProgress, progressOf } from './progress'
+import { type Examined, notTried, type RowsProgress, progressOf } from './progress'
 import { remedyOf } from './remedies'
 import { type ExperimentRuns, conclusionOf, rowOf } from './rows'
 import { isExperiment, type CheckupSchedule, scheduleOf } from './schedule'
@@ -55,7 +57,7 @@ export class CheckupDesign implements Design<Checkup> {
   /** Returns the experiments in the order in which they would run, their least time, and the time to expect, in ms. */
   preview(): { experiments: Experiment[]; durationMs: number; expectedMs: number } {
     const { rows, wanted, pace, schedule } = this.stateOf({ seeds: [], runs: [] })
-    const untroubled = { ...pace, slackMs: 0, warmShare: 1, moreRuns: 0, longShare: 0, keptShare: 0 }
+    const untroubled = { ...pace, slackMs: 0, warmShare: 1, moreRuns: 0 }
     const { leftMs } = scheduleOf(wanted, untroubled, this.examined.subject.budgetMs)
     const turns = [...wanted.map(({ row }) => row), ...rows.map(({ id }) => id)]
     return {
@@ -78,40 +80,43 @@ export class CheckupDesign implements Design<Checkup> {
   }
 
   combine(soFar: StudyRuns, header: StudyHeader): Checkup {
-    const {
-      rows: progress,
-      long,
-      replays,
-      remedies,
-      basis,
-      reactionMs,
-      isBroken,
-      wanted,
-      schedule,
-    } = this.stateOf(soFar)
+    const { rows: progress, remedies, basis, reactionMs, hasLoad, isBroken, wanted, schedule } = this.stateOf(soFar)
     const { budgetMs } = this.examined.subject
     const isOver = schedule.next === null
     const isCutShort = isOver && budgetMs !== undefined && wanted.length > 0
     // An experiment that only lacks its last try has run, and stays unjudged.
     const lacksLastTry = (row: string): boolean => progress.some(({ id, need }) => id === row && need === 'last-try')
-    const untried = wanted.filter((one) => isExperiment(one) && !lacksLastTry(one.row))
+    const untried = wanted.filter(
+      (one) =>
+        (isExperiment(one) || one.of.runs.length === 0) &&
+        one.purpose !== 'remedy' &&
+        one.purpose !== 'follow-up' &&
+        !lacksLastTry(one.row),
+    )
     const leftOut = isCutShort ? untried.map(({ row }) => row) : []
     const attempts = progress.map((one): ExperimentRuns => ({
       ...one,
-      longRun: long.get(one.id)?.runs.find(isUsableRun),
       ...(leftOut.includes(one.id) && { skipped: notTried(message.checkupAgenda.leftOut(budgetMs!)) }),
     }))
     const { forPeople } = this.writer
-    const underLoad = attempts.filter((one) => !isSearch(one))
-    const searched = resultOfSearch(attempts.find(isSearch), replays, forPeople)
-    const own = underLoad.map((one) =>
+    const underLoad = attempts.filter(({ experiment }) => !isOneAtATime(experiment))
+    const ofKind = (kind: Experiment['kind']) => attempts.filter(({ experiment }) => experiment.kind === kind)
+    const [measured] = ofKind('timeouts').map((one) => resultOfTimeouts(one, forPeople))
+    const results = [measured ?? [], ofKind('call-by-call').map((one) => resultOfSearch(one, forPeople))].flat()
+    const searched = {
+      rows: results.flatMap(({ rows }) => rows),
+      weaknesses: results.flatMap(({ weaknesses }) => weaknesses),
+      notExamined: results.flatMap(({ notExamined }) => notExamined),
+      blindSpots: results.flatMap(({ blindSpots }) => blindSpots),
+    }
+    const [control, ...own] = underLoad.map((one) =>
       rowOf(one, forPeople, (finding) =>
         remedies
           .filter(({ row, count, runs }) => row === one.id && count.finding === finding && runs.length > 0)
           .map(remedyOf),
       ),
     )
-    const rows = [...own, ...searched.rows]
+    const rows = [...(hasLoad ? [control!] : []), ...searched.rows, ...own]
     const diagnosis = diagnosisOf(underLoad, rows, basis, searched.weaknesses)
     const judged = {
       ...withAccepted(rows, diagnosis.weaknesses ?? [], basis.description?.accepted ?? [], searched.blindSpots),
@@ -128,7 +133,12 @@ export class CheckupDesign implements Design<Checkup> {
       started: header.started,
       end: header.end,
       seconds: header.seconds,
-      ...conclusionOf(judged, isBroken, isOver, isCutShort ? { budgetMs, leftOut } : null),
+      ...conclusionOf(
+        hasLoad ? judged : { ...judged, rows: [control!, ...judged.rows] },
+        isBroken,
+        isOver,
+        isCutShort ? { budgetMs, leftOut } : null,
+      ),
       ...(isCutShort && { left_out: rows.map(({ id }) => id).filter((id) => leftOut.includes(id)) }),
       promises: promisesIn(progress[0]!, basis),
       reaction_ms: reactionMs,
@@ -137,6 +147,8 @@ export class CheckupDesign implements Design<Checkup> {
       ...(unused.length > 0 && { unused_links: unused }),
       ...(graph && { graph }),
       ...diagnosis,
+      ...(measured?.matrix && { matrix: measured.matrix }),
+      ...(measured?.needs && { likely_needs: measured.needs }),
       not_examined: [...searched.notExamined, ...diagnosis.not_examined!],
       ...judged,
     }
@@ -153,7 +165,9 @@ export class CheckupDesign implements Design<Checkup> {
     const { remedies, latest } = this
     const { runs } = soFar
     if (latest?.runs.length === runs.length && latest.runs.every((run, at) => run === runs[at])) return latest.state
-    const examined = withProtocolsOf(runsOf(CONTROL.id, soFar)[0]?.report, this.examined)
+    const examined = runs
+      .filter(({ variant, report }) => report.timeouts || variant === CONTROL.id)
+      .reduce((before, { report }) => withProtocolsOf(report, before), this.examined)
     const writer = examined === this.examined ? this.writer : new PlanWriter(examined.systems)
     ;[this.examined, this.writer] = [examined, writer]
     const judged = { ...soFar, runs: runs.map((run) => withLimitsOfLogins(run, this.mayFail)) }

@@ -3,11 +3,13 @@
  * runs outweigh as they come.
  */
 import type { Plan } from '@shared/plan/plan'
-import { expectedDurationMs, expectedRunMs, runsMs } from '@shared/plan/time/phases'
+import { expectedDurationMs, expectedRunMs, planDurationMs, runsMs } from '@shared/plan/time/phases'
+import { linkNames } from '@shared/plan/topology/services'
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { median } from '@shared/stats/quantiles'
+import type { Timeouts } from '@shared/timeouts/timeouts'
+import { isOneAtATime } from './experiments/one-at-a-time'
 import { isFresh } from './findings'
-import { mayGetLongRun } from './long-runs'
 import type { RowsProgress } from './progress'
 
 export interface TimeEstimate {
@@ -23,14 +25,16 @@ export interface TimeEstimate {
   warmShare: number
   /** the further runs that an experiment needs on average, mostly to confirm its finding */
   moreRuns: number
-  /** the ratio of silent dependencies that make users hang, so that a long run follows, 0…1 */
-  longShare: number
-  /** the ratio of the experiments that follow from earlier runs, and that those runs leave worth trying, 0…1 */
-  keptShare: number
+  /** Returns how long the phases after the warm-up last if the system recovers at once. */
+  plannedMs: (plan: Plan) => number
 }
 
 /** The plan of a finding call by call waits for the idle system, for its footprint, and for the two attempts that show the finding. */
 const SETTLES_OF_FINDING = 4
+/** One request at a time: the long waits of a run that measures timeouts, its time for each link, and a search's for each call. */
+const [LONG_WAITS, LINK_MS, CALL_MS] = [2, 2_000, 2_000]
+/** Until a run has shown them, each request is taken to make this many calls. */
+const USUAL_CALLS = 4
 /** The guesses for a system that has not run yet. */
 const USUAL = {
   warmAroundMs: 1_000,
@@ -38,8 +42,6 @@ const USUAL = {
   laterSlackMs: 3_000,
   warmShare: 0.8,
   moreRuns: 0.3,
-  longShare: 0.25,
-  keptShare: 0.6,
 }
 /** A guess counts as much as this many experiments. The first ones are the likeliest, so they find more than the rest. */
 const GUESS_WEIGHT = 8
@@ -47,8 +49,9 @@ const GUESS_WEIGHT = 8
 const BETWEEN_MS_MAX = 60_000
 
 /** @param base the plan that all experiments share */
-export function paceOf(base: Plan, { rows, gone, long }: RowsProgress, { runs }: StudyRuns): TimeEstimate {
+export function paceOf(base: Plan, { rows, basis }: RowsProgress, { runs }: StudyRuns): TimeEstimate {
   const timed = timesOf(runs)
+  const plannedMs = (plan: Plan): number => expectedMs(plan, basis.timeouts)
   const aroundOf = (isOfFresh: boolean, guessMs: number): number => {
     const own = timed.filter(({ run }) => isFresh(run) === isOfFresh && run.report.end === 'COMPLETED')
     return meanOf(
@@ -57,17 +60,11 @@ export function paceOf(base: Plan, { rows, gone, long }: RowsProgress, { runs }:
       own.length === 0 ? 1 : 0,
     )
   }
-  const begun = rows.slice(1).filter((row) => row.plan !== null && row.runs.length > 0)
+  const begun = rows.slice(1).filter((row) => row.plan !== null && row.runs.length > 0 && !isOneAtATime(row.experiment))
   const slacksMs = (from: number, to?: number): number[] =>
     begun.flatMap((row) => row.runs.slice(from, to).map((run) => measuredMs(run) - plannedMs(row.plan!)))
-  const kept = rows.filter(({ experiment, isDraft }) => experiment.after?.length && !isDraft)
-  const silent = begun.filter((row) => mayGetLongRun(row) && row.need === null)
   return {
-    longShare: meanOf(
-      silent.map(({ id }) => Number(long.has(id))),
-      USUAL.longShare,
-    ),
-    keptShare: meanOf([...kept.map(() => 1), ...gone.map(() => 0)], USUAL.keptShare),
+    plannedMs,
     spentMs: timed.reduce((sum, { tookMs }) => sum + tookMs, 0),
     aroundMs: {
       fresh: aroundOf(true, runsMs(expectedRunMs(base), 1) - plannedMs(base)),
@@ -86,16 +83,33 @@ export function paceOf(base: Plan, { rows, gone, long }: RowsProgress, { runs }:
   }
 }
 
-/** Returns how long the phases after the warm-up last if the system recovers at once, in ms. */
-export function plannedMs(plan: Plan): number {
-  const { callByCall: search } = plan
+function expectedMs(plan: Plan, measured: Timeouts | null): number {
+  const { callByCall: search, timeouts } = plan
+  if (timeouts) {
+    const links = timeouts.links ?? linkNames(plan.cluster)
+    return Math.min(timeouts.budgetMs, LONG_WAITS * timeouts.longestMs + LINK_MS * links.length)
+  }
   if (!search) return expectedDurationMs(plan) - plan.phases.warmupMs
-  return search.faults ? SETTLES_OF_FINDING * search.settleMs : search.budget.timeMs
+  if (search.faults) return SETTLES_OF_FINDING * search.settleMs
+  const callsOf = (request: string): number =>
+    measured?.requests.find(({ name }) => name === request)?.calls.length ?? USUAL_CALLS
+  const ms = search.requests.reduce((sum, request) => sum + search.settleMs + CALL_MS * callsOf(request), 0)
+  return Math.min(search.budget.timeMs, ms)
+}
+
+/** Returns how long the phases after the warm-up last at most, in ms. */
+export function longestMs(plan: Plan): number {
+  const { callByCall: search, timeouts } = plan
+  if (search) return search.faults ? expectedMs(plan, null) : search.budget.timeMs
+  return timeouts?.budgetMs ?? planDurationMs(plan) - plan.phases.warmupMs
 }
 
 /** Returns how long they have lasted in a run, in ms. */
 export function measuredMs({ report, timeline: { phases, toMs } }: StudyRun): number {
-  return report.effects?.took_ms ?? toMs - (phases.find(({ phase }) => phase === 'baseline')?.fromMs ?? toMs)
+  return (
+    (report.effects ?? report.timeouts)?.took_ms ??
+    toMs - (phases.find(({ phase }) => phase === 'baseline')?.fromMs ?? toMs)
+  )
 }
 
 /** Returns the time of each run, from the end of the load before it to the end of its own. */

@@ -12,14 +12,13 @@ import { descriptionFor, type Systems } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import { type FindingKind, isSevere } from '@shared/vocabulary/checkup'
 import { promisesOf } from './base-plan'
-import { isSearch, type Replay, replaysOf } from './call-by-call'
 import { CHANCES, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
-import type { Basis, Experiment, EarlierResults } from './experiments/experiment'
+import { type Basis, type Experiment, type EarlierResults, TIMEOUTS_ID } from './experiments/experiment'
 import { faultMsFor, shortestFaultMs } from './experiments/lengths'
+import { isOneAtATime, isShortened } from './experiments/one-at-a-time'
 import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes } from './findings'
 import { judgedFault } from './judged'
-import { longRunsOf } from './long-runs'
 import { remediesAgainst, type Tried, triedFor } from './remedies'
 import { type ExperimentRuns, isDoubtfulSinglePoint } from './rows'
 import { selectExperiments } from './selection'
@@ -54,21 +53,17 @@ export interface Examined {
 export interface RowsProgress {
   /** the first one has no fault */
   rows: RowProgress[]
-  /** the experiments that were announced, but that earlier runs have made pointless */
-  gone: Experiment[]
   /** the plans that have to run to explain a finding that only a warm system has shown, by the id of its row */
   sequels: Map<string, StoredVariant>
-  /** the plans that show how the waits of hanging users end, by the id of their row */
-  long: Map<string, StoredVariant>
-  /** the findings of the search call by call */
-  replays: Replay[]
   remedies: Tried[]
   basis: Basis
   /** the id of the experiment from which the length of faults on nodes follows; undefined = there is none */
   probe: string | undefined
   /** how long the system took to replace a dead node; null = that was not seen */
   reactionMs: number | null
-  /** the system has failed without a fault */
+  /** false = only single requests are sent, so the first row has no run */
+  hasLoad: boolean
+  /** the system has failed under load without a fault */
   isBroken: boolean
 }
 
@@ -83,24 +78,23 @@ export interface Sources {
 export function progressOf(sources: Sources): RowsProgress {
   const { remedies, writer, soFar } = sources
   const { rows: all, ...rest } = settled(sources)
-  const isBroken = hasFailed(all[0]!)
-  const rows = all.map((row, index) => (isBroken && index > 0 ? skipping(row, notTried(say.rows.afterControl)) : row))
+  const isBroken = rest.hasLoad && hasFailed(all[0]!)
+  const rows = all.map((row, index) =>
+    isBroken && index > 0 && !isOneAtATime(row.experiment) ? skipping(row, notTried(say.rows.afterControl)) : row,
+  )
   const sequels = rows.map((row) => sequelOf(row, rows, soFar, writer))
-  const long = longRunsOf(rows, soFar, writer)
-  const added = sequels.flatMap(({ row, lateDamage }) => [row, lateDamage ?? [], long.get(row.id)?.row ?? []].flat())
+  const added = sequels.flatMap(({ row, lateDamage }) => [row, lateDamage ?? []].flat())
   return {
     ...rest,
     isBroken,
     rows: added.filter((row, at) => added.findIndex(({ id }) => id === row.id) === at),
     sequels: new Map(sequels.flatMap(({ row, next }) => (next ? [[row.id, next]] : []))),
-    long,
-    replays: replaysOf(rows.find(isSearch), soFar, writer),
     // A remedy runs without earlier faults, so it says nothing about a finding that needs them.
     remedies: rows.flatMap((row) => triedFor(row, remedies, soFar, writer)),
   }
 }
 
-type Battery = Pick<RowsProgress, 'rows' | 'gone' | 'basis' | 'probe' | 'reactionMs'>
+type Battery = Pick<RowsProgress, 'rows' | 'hasLoad' | 'basis' | 'probe' | 'reactionMs'>
 
 /** Returns the rows, once the battery knows all experiments that are over without a usable run. */
 function settled(sources: Sources): Battery {
@@ -116,11 +110,16 @@ function settled(sources: Sources): Battery {
         usable.map(({ report }) => report),
       )
   }
+  // The plan of this run depends on nothing that was seen, but its name depends on the budget.
+  const measuring = rowsOf({ control, timeouts: null, runs }, sources).rows.find(({ id }) => id === TIMEOUTS_ID)
+  const measured = measuring?.runs.find(isUsableRun)?.report
+  runs.delete(TIMEOUTS_ID)
+  if (measured) runs.set(TIMEOUTS_ID, [measured])
   // Each pass but the last adds an id, and the battery is finite.
   for (;;) {
-    const battery = rowsOf({ control, timeouts: null, runs }, sources)
+    const battery = rowsOf({ control, timeouts: measured?.timeouts ?? null, runs }, sources)
     const isOpen = (id: string): boolean => battery.rows.some((row) => row.experiment.id === id && row.need !== null)
-    const awaited = battery.rows.flatMap(({ experiment }) => experiment.after ?? [])
+    const awaited = battery.rows.flatMap(({ experiment }) => [experiment.id, ...(experiment.after ?? [])])
     const over = awaited.filter((id) => !runs.has(id) && !isOpen(id))
     if (over.length === 0) return battery
     for (const id of over) runs.set(id, [])
@@ -129,29 +128,39 @@ function settled(sources: Sources): Battery {
 
 function rowsOf(seen: EarlierResults, sources: Sources): Battery {
   const { text, plan, formerPlan, systems, subject, isStrict } = sources.examined
-  const { experiments, probe, gone, asked } = selectExperiments(plan, subject.only, seen, formerPlan)
+  const { experiments, probe, hasLoad } = selectExperiments(plan, subject, seen, formerPlan)
   const description = descriptionFor(plan, systems)
   const promises = promisesOf(description)
   const shortest = {
-    text,
-    plan,
-    description,
-    isStrict,
-    control: seen.control,
-    timeouts: seen.timeouts,
-    faultMs: shortestFaultMs(promises),
+    ...{ text, plan, description, isStrict, budgetMs: subject.budgetMs },
+    ...{ control: seen.control, timeouts: seen.timeouts, faultMs: shortestFaultMs(promises) },
   }
   const context = { ...sources, seen, probe }
   const probes = experiments.filter(({ id }) => id === probe).flatMap((one) => attemptsAt(one, shortest, context))
   const probed = probes.at(-1)?.runs.find(isUsableRun)
   const reactionMs = probed ? reactionIn(probed) : null
   const basis = { ...shortest, faultMs: faultMsFor(reactionMs ?? 0, promises) }
-  const rows = [
-    ...experiments.flatMap((one) => (one.id === probe ? probes : attemptsAt(one, basis, context))),
-    ...asked.map((one) => skipping(attemptsAt(one, basis, context)[0]!, notTried(message.checkupAgenda.pointless))),
-  ]
-  return { rows: rows.map((row) => unlessKnown(row, rows)), gone, basis, probe, reactionMs }
+  const rows = experiments
+    .flatMap((one) => {
+      if (isOneAtATime(one)) return singleRun(one, basis, context)
+      return one.id === probe ? probes : attemptsAt(one, basis, context)
+    })
+    .map((row, index) => (index === 0 && !hasLoad ? { ...row, need: null } : row))
+  return { rows: rows.map((row) => unlessKnown(row, rows)), hasLoad, basis, probe, reactionMs }
 }
+
+/** A run without a load confirms its findings by itself. */
+function singleRun(experiment: Experiment, basis: Basis, context: Context): RowProgress {
+  const { id, name, lengthMs } = experiment
+  const variant = isShortened(experiment, basis) ? `${id} in ${formatDuration(lengthMs(basis))}` : id
+  const isDraft = isWaiting(experiment, context)
+  const own = context.writer.variantOf(variant, experiment, basis, context.soFar, { isDraft })
+  const need = own.runs.length === 0 ? 'first' : null
+  const row: RowProgress = { ...own, id, name, experiment, basis, isDraft, need, skipped: null }
+  return skipping(row, whySkipped(row, context))
+}
+
+const isWaiting = ({ after = [] }: Experiment, { seen }: Context): boolean => after.some((id) => !seen.runs.has(id))
 
 /**
  * One weakness shows in many experiments, and confirming it in each would take most of the time. A second run is still
@@ -161,7 +170,7 @@ function unlessKnown(row: RowProgress, rows: readonly RowProgress[]): RowProgres
   const { id, after } = row.experiment
   const isBuiltOn = after === undefined || rows.some(({ experiment }) => experiment.after?.includes(id))
   const isDispensable = row.need === 'follow-up' || (row.need === 'confirmation' && !isBuiltOn)
-  const underLoad = rows.filter((one) => !isSearch(one))
+  const underLoad = rows.filter((one) => !isOneAtATime(one.experiment))
   return isDispensable && isConfirmedElsewhere(row, underLoad) ? { ...row, need: null, isKnown: true } : row
 }
 
@@ -172,10 +181,10 @@ type Context = Sources & { seen: EarlierResults; probe: string | undefined }
  * were too short but had a severe finding, because a longer fault may not show it.
  */
 function attemptsAt(experiment: Experiment, basis: Basis, context: Context, isRetry = false): RowProgress[] {
-  const { writer, soFar, seen, probe, remedies } = context
-  const { id, name, after = [] } = experiment
+  const { writer, soFar, probe, remedies } = context
+  const { id, name } = experiment
   const ms = experiment.lengthMs(basis)
-  const isDraft = after.some((source) => !seen.runs.has(source))
+  const isDraft = isWaiting(experiment, context)
   const own = writer.variantOf(isRetry ? `${id} for ${formatDuration(ms)}` : id, experiment, basis, soFar, { isDraft })
   const hasRemedy = (finding: FindingKind): boolean => remediesAgainst(finding, experiment, remedies).length > 0
   const need =

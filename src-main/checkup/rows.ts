@@ -1,9 +1,10 @@
 /** Turns the runs of each experiment into its row, and the rows into the answer of the check-up. */
 import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { blindSpotsField } from '@shared/run/blind-spots'
+import { type BlindSpot, blindSpotsField } from '@shared/run/blind-spots'
 import { acceptsBlindSpot, isFailing } from '@shared/checkup/accepted'
 import { type Checkup, type CheckupRow, type Finding, isJudged, type TriedRemedy } from '@shared/checkup/checkup'
+import type { NotExamined, Weakness } from '@shared/checkup/weaknesses'
 import type { StudyRun } from '@shared/run/studies/study'
 import { type FindingKind, isSevere, type RowState } from '@shared/vocabulary/checkup'
 import { blindSpotsIn, leavesUnverified } from './blind-spots'
@@ -92,6 +93,26 @@ export function rowOf(
   }
 }
 
+/** What a run without a load adds to the result. It names its own weaknesses. */
+export interface OwnResult {
+  rows: CheckupRow[]
+  weaknesses: Weakness[]
+  notExamined: NotExamined[]
+  blindSpots: BlindSpot[]
+}
+
+/** Returns the row of such a run itself. */
+export const rowWithoutFinding = (
+  { id, name, experiment, basis, text, runs }: ExperimentRuns,
+  state: RowState,
+  sentence: Text,
+  forPeople: (text: string, seed: number) => string,
+): CheckupRow => ({
+  ...{ id, name, fault: experiment.kind, target: null, state, sentence, finding: null, confirmed: false, findings: [] },
+  runs: runs.map(({ report }) => report.run),
+  plan: state === 'not-tried' ? null : forPeople(text, basis.plan.seed),
+})
+
 /** Says that a finding needs earlier faults, or may need them; null = a fresh system has shown it alone. */
 export function caveatOf(count: Count, attempt: ExperimentRuns): Text | null {
   return sequenceFor(count, attempt)?.caveat ?? (isOnlyWarm(count) ? message.checkupAgenda.onlyWarm : null)
@@ -152,7 +173,8 @@ export function conclusionOf(
   isComplete: boolean,
   cut: { budgetMs: number; leftOut: readonly string[] } | null,
 ): Pick<Checkup, 'answer' | 'summary'> {
-  const [control, ...faults] = rows.filter(({ id }) => !cut?.leftOut.includes(id)) as [CheckupRow, ...CheckupRow[]]
+  const [control, ...others] = rows as [CheckupRow, ...CheckupRow[]]
+  const faults = others.filter(({ id }) => !cut?.leftOut.includes(id))
   const cutShort = cut && message.checkupAgenda.cutShort(cut.budgetMs, cut.leftOut.length)
   const severe = rows.flatMap(({ findings }) =>
     findings.filter(({ finding, accepted }) => isSevere(finding) && !accepted),

@@ -1,4 +1,4 @@
-/** The run without a fault may show that a service is a gRPC server. The experiments then treat it as an application. */
+/** The first run may show that a service is a gRPC server. The experiments then treat it as an application. */
 import type { Service } from '@shared/descriptions/description'
 import { descriptionFor, type Systems } from '@shared/descriptions/in-plan'
 import { SEEN_PROTOCOL, withSeenProtocol } from '@shared/descriptions/seen-protocols'
@@ -10,9 +10,9 @@ import { applyEdits, setValue } from '@shared/yaml/edit'
 import type { Examined } from './progress'
 
 /** Returns the same object if that run has shown nothing new. */
-export function withProtocolsOf(control: Report | undefined, examined: Examined): Examined {
-  if (!control?.links) return examined
-  const used = control.links.filter(({ link }) => !control.unused_links?.includes(link))
+export function withProtocolsOf(first: Report | undefined, examined: Examined): Examined {
+  const used = first?.timeouts?.links ?? first?.links?.filter(({ link }) => !first.unused_links?.includes(link))
+  if (!used) return examined
   return withProtocolFor(examined, ({ name }) => {
     const inbound = used.filter(({ link }) => endsOf(link)[1] === name)
     return inbound.length > 0 && inbound.every(({ protocol, unread }) => protocol === SEEN_PROTOCOL && !unread)

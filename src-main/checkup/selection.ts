@@ -1,51 +1,78 @@
-/** Selects the experiments of a check-up: those that a person has chosen, and those that they need. */
+/** Selects the experiments of a check-up: those that a person has chosen, or else those worth a run, and those that they need. */
 import type { Plan } from '@shared/plan/plan'
-import { isAmong, isSelected } from '@shared/checkup/checkup'
+import { type CheckupSubject, isAmong } from '@shared/checkup/checkup'
 import { batteryOf, probeOf } from './battery'
 import { CONTROL } from './experiments/control'
-import type { Demand, Experiment, EarlierResults } from './experiments/experiment'
+import { type Demand, type Experiment, type EarlierResults, TIMEOUTS_ID } from './experiments/experiment'
+import { isOneAtATime, type Scope, searchAgain, timeoutsRun } from './experiments/one-at-a-time'
+import { linksTowards } from './paths'
 
 /** Faults with these demands last as long as they do, however long a failover takes. */
 const OWN_LENGTH: readonly Demand['kind'][] = ['steady', 'dependency', 'restart', 'recovery']
 
 export interface ExperimentSelection {
-  /** in the order of their rows */
+  /** in the order of their rows. The first has no fault */
   experiments: Experiment[]
   /** the id of the one that shows how long faults on nodes have to last; undefined = none needs that */
   probe: string | undefined
-  /** the experiments that were announced, but that the runs so far have made pointless */
-  gone: Experiment[]
-  /** the experiments of `gone` that keep a row, because a pattern has selected nothing else */
-  asked: Experiment[]
+  /** false = only single requests are sent, so the run without a fault is not needed */
+  hasLoad: boolean
 }
 
-/**
- * @param only patterns for ids; empty = all
- * @param formerPlan its experiments were announced too
- */
+type Choice = Pick<CheckupSubject, 'only' | 'again'>
+
+/** @param formerPlan the plan before a run has shown the protocol of a service. A person may have named its experiments */
 export function selectExperiments(
   plan: Plan,
-  only: readonly string[],
+  choice: Choice,
   seen: EarlierResults,
   formerPlan?: Plan,
 ): ExperimentSelection {
-  const own = batteryOf(plan)
-  const former = formerPlan ? batteryOf(formerPlan) : []
-  const announced = [...own, ...former.filter(({ id }) => !own.some((one) => one.id === id))]
-  const battery = batteryOf(plan, seen)
-  // What has run for the sake of an experiment keeps its row, even if that experiment is gone.
-  const known = [...announced, ...battery]
-  const ids = new Set([CONTROL.id, ...known.map(({ id }) => id).filter((id) => isAmong(id, only))])
+  const own = batteryOf(plan, seen)
+  const former = (formerPlan ? batteryOf(formerPlan, seen) : []).filter(({ id }) => !own.some((one) => one.id === id))
+  const battery = [...own, ...former.map((one) => ({ ...one, onlyIfNamed: true }))]
+  const chosen = battery.filter((one) => isChosen(one, choice, seen))
+  const selected = new Set(chosen)
   // A set is iterated in the order of insertion, including what is added on the way.
-  for (const id of ids) for (const source of known.flatMap((one) => (one.id === id && one.after) || [])) ids.add(source)
-  const needsLength = announced.some(({ id, demand }) => ids.has(id) && !OWN_LENGTH.includes(demand.kind))
-  const probe = needsLength ? probeOf(announced)?.id : undefined
-  const gone = announced.filter(({ id }) => ids.has(id) && !battery.some((one) => one.id === id))
-  const idle = only.filter((pattern) => !battery.some(({ id }) => isSelected(id, pattern)))
+  for (const { after } of selected) for (const one of battery) if (after?.includes(one.id)) selected.add(one)
+  const probe = [...selected].some(({ demand }) => !OWN_LENGTH.includes(demand.kind)) ? probeOf(battery) : undefined
+  const scope = scopeOf(chosen, [...selected], choice, plan)
+  const isRetested = choice.again?.some(({ retest }) => retest.kind === 'timeouts')
+  const experiments = battery
+    .filter((one) => one === CONTROL || one === probe || selected.has(one) || (isRetested && one.id === TIMEOUTS_ID))
+    .map((one) => (one.id === TIMEOUTS_ID ? timeoutsRun(scope) : one))
+  const searches = (choice.again ?? []).flatMap(({ retest }, at) =>
+    retest.kind === 'call-by-call' ? searchAgain(retest, at + 1) : [],
+  )
   return {
-    experiments: battery.filter(({ id }) => ids.has(id) || id === probe),
-    probe,
-    gone,
-    asked: gone.filter(({ id }) => idle.some((pattern) => isSelected(id, pattern))),
+    experiments: [...experiments, ...searches],
+    probe: probe?.id,
+    hasLoad: [...selected].some((one) => !isOneAtATime(one)),
   }
 }
+
+/** An experiment that has run keeps its row, even if a later run makes it needless. */
+function isChosen({ id, onlyIfNamed }: Experiment, { only, again }: Choice, seen: EarlierResults): boolean {
+  if (again) return again.some(({ retest }) => retest.kind === 'load' && retest.experiment === id)
+  return only.length > 0 ? isAmong(id, only) : !onlyIfNamed || (seen.runs.get(id)?.length ?? 0) > 0
+}
+
+/** Returns the calls whose timeouts the selected experiments and the retests need. */
+function scopeOf(chosen: Experiment[], selected: Experiment[], { again = [] }: Choice, plan: Plan): Scope {
+  const needing = selected.filter(({ after }) => after?.includes(TIMEOUTS_ID))
+  if (chosen.some(({ id }) => id === TIMEOUTS_ID) || needing.some(({ service }) => service === null)) return {}
+  const retests = again.flatMap(({ retest }) => (retest.kind === 'timeouts' ? retest : []))
+  const links = [...needing.flatMap((one) => linksAround(one, plan)), ...retests.flatMap(({ links: own }) => own)]
+  const requests = retests.flatMap(({ requests: own }) => own)
+  const areRequestsKnown = needing.length === 0 && retests.every(({ requests: own }) => own.length > 0)
+  return {
+    ...(links.length > 0 && { links: [...new Set(links)] }),
+    ...(areRequestsKnown && { requests: [...new Set(requests)] }),
+  }
+}
+
+const linksAround = ({ service, links = [], link }: Experiment, plan: Plan): string[] => [
+  ...linksTowards(service!, plan),
+  ...links,
+  ...(link ? [link] : []),
+]

@@ -49,7 +49,15 @@ export class PlanWriter {
     { settings = {}, isDraft = false }: { settings?: Record<string, string>; isDraft?: boolean } = {},
   ): StoredVariant {
     const { entries, lengthMs } = experiment
-    const key = JSON.stringify([variant, entries, lengthMs(basis), basis.faultMs, basis.control?.run, isDraft])
+    const key = JSON.stringify([
+      variant,
+      entries,
+      lengthMs(basis),
+      basis.faultMs,
+      basis.control?.run,
+      !basis.timeouts,
+      isDraft,
+    ])
     return this.variantWith(variant, soFar, () => planOf(experiment, basis, settings), key)
   }
 

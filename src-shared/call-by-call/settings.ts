@@ -62,6 +62,8 @@ export interface CallByCall {
   orSimilar: boolean
   /** for the faults that the search chooses */
   as: Loss
+  /** the links on which the answer to each write is also lost in silence */
+  late: string[]
   /** how long the user waits for an answer */
   timeoutMs: number
   /** how long the engine waits for work that is done later, before an effect counts as lost */

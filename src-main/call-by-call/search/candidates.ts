@@ -41,11 +41,12 @@ export interface Choosing {
 export function candidatesOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] {
   const { faults: given, orSimilar } = choosing.section
   const singles = faultsOn(choosing.footprint.calls, choosing.footprint.calls, choosing).map((fault) => [fault])
-  if (given === null) return [...singles, ...restartsOf(choosing).map((fault) => [fault]), ...pairsOf(trials, choosing)]
+  const others = [...lateAnswers(singles.flat(), choosing), ...restartsOf(choosing)].map((fault) => [fault])
+  if (given === null) return [...singles, ...others, ...pairsOf(trials, choosing)]
   if (!orSimilar || trials[0]?.state !== 'not_hit') return [given]
   const isSimilar = ({ link, fault }: FaultOnCall): boolean =>
     fault === given[0]!.fault && callerOf(link) === callerOf(given[0]!.link)
-  const similar = singles.filter(([one]) => isSimilar(one!) && faultsKey([one!]) !== faultsKey(given))
+  const similar = singles.filter(([one]) => isSimilar(one!) && faultsKey([{ ...given[0]!, ...one! }]) !== faultsKey(given))
   return [given, ...similar.map(([one]) => [{ ...given[0]!, ...one! }])]
 }
 
@@ -86,6 +87,14 @@ function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosin
       (call) => isAcknowledged(call) && footprint.calls.includes(call) && !isFetched(call, among),
     ),
   ]
+}
+
+/** Many callers repeat a call only after their timeout. Its first attempt has acted all the same. */
+function lateAnswers(singles: readonly FaultOnCall[], { section, footprint }: Choosing): FaultOnCall[] {
+  const writes = new Set(footprint.calls.filter((call) => call.isChanging || footprint.writes.includes(call)).map(callKey))
+  return singles
+    .filter((one) => one.fault === 'lost-answer' && !one.as && section.late.includes(one.link) && writes.has(callKey(one)))
+    .map((one) => ({ ...one, as: 'silence' }))
 }
 
 const firstWorkFor = (delivery: SeenCall, { writes }: Footprint): SeenCall | undefined =>

@@ -53,7 +53,7 @@ const SHOWINGS_MAX = 3
 const CONTROLS_MAX = 3
 
 export const faultsKey = (faults: readonly FaultOnCall[]): string =>
-  faults.map((fault) => `${fault.fault} ${callKey(fault)}`).join('\n')
+  faults.map((fault) => `${fault.fault} ${fault.as ?? 'reset'} ${callKey(fault)}`).join('\n')
 
 export const isLate = (trial: Trial): boolean => trial.state === 'unconfirmed' && trial.isLate === true
 

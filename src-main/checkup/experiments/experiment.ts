@@ -129,6 +129,8 @@ export interface Basis {
   control: Report | null
   /** what single requests have shown about each call; null = that is not known */
   timeouts: Timeouts | null
+  /** the time for the whole check-up; absent = it has no limit */
+  budgetMs?: number | undefined
   /** true if the check-up passes only with a finished search call by call */
   isStrict?: boolean | undefined
 }

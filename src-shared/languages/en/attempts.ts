@@ -6,6 +6,7 @@ export const attempts = {
     section: 'sends one request at a time and breaks each of its calls in turn, in place of a load and a timeline',
     requests: 'the requests whose calls are broken',
     faults: 'only these faults are tried, together, on a single request',
+    late: 'links whose answers are also lost in silence, so that the caller’s timeout ends the call',
     as: 'what a caller notices of a lost call or answer; with `silence`, each fault lasts until a timeout',
     timeout: 'how long the user waits for an answer',
     settle: 'how long work that is done later may take before it counts as lost',

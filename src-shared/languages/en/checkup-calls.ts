@@ -3,6 +3,9 @@ import { listed, plural } from './grammar'
 
 export const checkupCalls = {
   name: 'Each call is lost in turn',
+  timeouts: 'Each call fails in several ways',
+  measured: (links: number, requests: number) =>
+    `Calls on ${plural(links, 'link')} were reset, refused and left waiting, for ${plural(requests, 'request')}.`,
   ofRequest: (request: string) => `A single call of ${request} fails`,
   ofRestart: (request: string, service: string) => `${service} restarts just after ${request}`,
   dismissed: (request: string, call: string) =>

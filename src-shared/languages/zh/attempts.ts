@@ -7,6 +7,7 @@ export const attempts: typeof en.attempts = {
     section: '每次只发一个请求，依次破坏它的每个调用；用来代替负载和时间线',
     requests: '要破坏其调用的请求',
     faults: '只在一个请求上同时尝试这些故障',
+    late: '这些链路上的响应还会被静默丢弃，从而由调用方的超时结束调用',
     as: '调用或响应丢失时调用方看到的现象；设为 `silence` 时，每个故障都要等到超时',
     timeout: '用户等待响应的时间',
     settle: '异步工作最多可以用多久，超过就算丢失',

@@ -4,6 +4,8 @@ import { listed } from './grammar'
 
 export const checkupCalls: typeof en.checkupCalls = {
   name: '逐个丢失每次调用',
+  timeouts: '让每次调用以多种方式失败',
+  measured: (links, requests) => `针对 ${requests} 种请求，对 ${links} 条链路上的调用做了重置、拒绝和挂起。`,
   ofRequest: (request) => `${request} 的单次调用失败`,
   ofRestart: (request, service) => `${request} 刚完成，${service} 就重启`,
   dismissed: (request, call) =>

@@ -15,7 +15,7 @@ import { choice, duration, flag, integer, text } from '../../yaml/field'
 import type { PlanMap } from '../../yaml/map'
 import { nearestWord } from '../../yaml/nearest'
 import { linkNames } from '../topology/services'
-import { checkOneAtATime, readRequests, type System, withoutLoad } from './one-at-a-time'
+import { checkOneAtATime, readNames, readRequests, type System, withoutLoad } from './one-at-a-time'
 
 const { help, plan: say } = message.attempts
 
@@ -52,13 +52,15 @@ export function withCallByCall(plan: Plan, root: PlanMap): Plan {
 
 function readSection(root: PlanMap, system: System): CallByCall {
   const { source } = root
-  const map = root.map(SECTION, { known: ['requests', 'faults', ...Object.keys(fields), 'budget'] })
+  const map = root.map(SECTION, { known: ['requests', 'faults', 'late', ...Object.keys(fields), 'budget'] })
   const known = checkOneAtATime(root, SECTION, system)
   const requests = readRequests(map, known)
   const faults = map.has('faults') ? readFaults(map, known) : null
   if (faults && known && requests.length !== 1 && !source.isBroken(map.at('requests')))
     source.error(map.at('faults'), say.oneRequest, `requests: [${requests[0] ?? ''}]`, map.keyNode('faults'))
-  return { requests, faults, ...map.values(fields), budget: map.group('budget', budgetFields) }
+  const links = known && linkNames(known.cluster)
+  const late = readNames(map, 'late', links, (link) => say.unknownLink(link, links!))
+  return { requests, faults, late, ...map.values(fields), budget: map.group('budget', budgetFields) }
 }
 
 function readFaults(section: PlanMap, system: System | null): FaultOnCall[] {

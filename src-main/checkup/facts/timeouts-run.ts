@@ -1,0 +1,31 @@
+/** What a check-up makes of the run that measures its timeouts: the run's own row, and all that follows from its facts. */
+import { message } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
+import { reasonOf } from '@shared/result/outcome'
+import { isUsable } from '@shared/run/evidence'
+import type { RowState } from '@shared/vocabulary/checkup'
+import { type ExperimentRuns, type OwnResult, rowWithoutFinding } from '../rows'
+import type { PlanWriter } from '../variants'
+import { resultOfFacts } from './result'
+
+type TimeoutsResult = OwnResult & Pick<ReturnType<typeof resultOfFacts>, 'matrix' | 'needs'>
+
+/** Returns a row for each weakness, or else one for the run. */
+export function resultOfTimeouts(measuring: ExperimentRuns, forPeople: PlanWriter['forPeople']): TimeoutsResult {
+  const report = measuring.runs[0]?.report
+  const found = report?.timeouts && isUsable(report) ? resultOfFacts(report, measuring.basis) : null
+  const own = found?.rows.length ? found.rows : [rowWithoutFinding(measuring, ...stateOf(measuring), forPeople)]
+  return { weaknesses: [], notExamined: [], blindSpots: [], ...found, rows: own }
+}
+
+function stateOf({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {
+  if (run === undefined) return skipped ? [skipped.state, skipped.why] : ['waiting', '']
+  const { report } = run
+  if (!isUsable(report) || !report.timeouts) return ['unknown', reasonOf(report)]
+  const { links, requests, uses = [], inconclusive } = report.timeouts
+  if (links.length === 0) return ['not-exercised', inconclusive ?? reasonOf(report)]
+  const measured = message.checkupCalls.measured(links.length, requests.length)
+  if (inconclusive !== null) return ['unverified', message.grammar.sentences([measured, inconclusive])]
+  const wasNoticed = uses.some(({ after }) => Object.values(after).some(({ got }) => got === 'error' || got === 'none'))
+  return [wasNoticed ? 'promised' : 'survived', measured]
+}
