@@ -53,5 +53,6 @@ requests:
   browse: { http: "GET /products/${item}", has: [price, { item: "${item}" }] }
 promises:
   needs: { order: [orders, stock, payments, db], view: [orders, db], browse: [stock] }
+  waits: 2s                       # for an error
 remedies:
   - { prevents: degraded, in: [orders-silent, stock-silent, db-silent], settings: { gatewayTimeout: 1500ms } }

@@ -53,5 +53,6 @@ requests:                         # an answer is good if its status and its cont
   browse: { http: "GET /products/${item}", has: [price, { item: "${item}" }] }
 promises:                         # for a check-up
   needs: { order: [orders, stock, payments], view: [orders], browse: [stock] }
+  waits: 2s                       # for an error
 remedies:
   - { prevents: degraded, in: [orders-silent, stock-silent], settings: { gatewayTimeout: 1500ms } }

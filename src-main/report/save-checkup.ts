@@ -20,7 +20,7 @@ export async function saveCheckup(checkup: Checkup, dir: string, modelOf: ModelO
     'report.html': htmlOf(await checkupPage(checkup, modelOf, { hasFilms: true, pathOf: (file) => file })),
   }
   for (const row of checkup.rows.filter(({ state }) => state === 'found')) {
-    files[filesOfRow(row).plan] = row.plan!
+    if (row.plan !== null) files[filesOfRow(row).plan] = row.plan
     files[filesOfRow(row).film] = textFormats.film(await modelOf(row.findings[0]!.run))
   }
   return writeFiles(dir, 'result', files, { removesOthers: true })

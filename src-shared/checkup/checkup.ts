@@ -83,7 +83,7 @@ export interface CheckupRow {
   runs: string[]
   /** the run with a longer fault, which shows how hanging requests end; absent = there is none */
   long_run?: string
-  /** the text of a plan that repeats it; null = it can't run */
+  /** the text of a plan that repeats it; null = it can't run, or no expectation shows its finding */
   plan: string | null
 }
 

@@ -41,6 +41,8 @@ export interface Weakness {
   logged?: LoggedError
   /** absent in the results of earlier versions */
   retest?: Retest
+  /** the id of the experiment that puts a load through the same fault; absent = a load has shown it, or none would */
+  under_load?: string
   /** why the description accepts it; absent = it doesn't */
   accepted?: string
 }

@@ -92,10 +92,13 @@ export type WeaknessKind = CauseKind | FindingKind
  *
  * - `wrong-answers`: an answer claimed success, but was not what the request expects.
  * - `hangs`: its users waited longer than promised.
- * - `needless`: it failed, although it doesn't call the service, or got by without it in another fault.
+ * - `needless`: it failed, although it can do without the service, or doesn't call it.
  * - `needed`: it failed, in time.
- * - `optional`: it went on working while calls to the service failed. It may not use the service at all.
+ * - `optional`: it calls the service, and went on working while these calls failed.
  * - `unverified`: as `optional`, but it writes, and no check shows that its effects exist.
+ * - `unused`: it was seen to cause no call to the service.
+ * - `entry`: it is sent to the service.
  * - `not-seen`: no judged run tells.
  */
-export type Reliance = 'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'unverified' | 'not-seen'
+export type Reliance =
+  'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'unverified' | 'unused' | 'entry' | 'not-seen'

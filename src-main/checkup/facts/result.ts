@@ -1,20 +1,137 @@
 /** What follows from the facts of single requests: the weaknesses with their rows, the matrix, and the gaps. */
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { CheckupRow } from '@shared/checkup/checkup'
-import type { Matrix, NotExamined, Weakness } from '@shared/checkup/weaknesses'
+import type { Matrix, NotExamined, Retest, Weakness } from '@shared/checkup/weaknesses'
+import { isAbout, message } from '@shared/languages/message'
+import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Report } from '@shared/run/report'
-import type { Basis } from '../experiments/experiment'
+import type { Timeouts } from '@shared/timeouts/timeouts'
+import { FINDINGS } from '@shared/vocabulary/checkup'
+import { applyEdits, removeValue } from '@shared/yaml/edit'
+import { type Basis, TIMEOUTS_ID } from '../experiments/experiment'
+import { timeoutsRun } from '../experiments/one-at-a-time'
+import { findExits, findLastingDamage, findLostConnections, findWrongAnswers } from './damage'
+import { experimentsFor, type Fact, type Facts, factsIn, outerLinks, unique } from './fact'
+import { likelyNeeds, matrixOf, unverifiedWrites } from './matrix'
+import { findDependences, findNeeds } from './needs'
+import { findEarlyRetries, findStorms } from './retries'
+import { findInnerTimeouts, findLongWaits, findMissingTimeouts, findPartialTimeouts } from './waits'
 
 export interface FactsResult {
+  /** one for each weakness */
   rows: CheckupRow[]
   weaknesses: Weakness[]
   notExamined: NotExamined[]
+  blindSpots: BlindSpot[]
   matrix?: Matrix
   needs?: Record<string, string[]>
 }
 
-export function resultOfFacts({ timeouts }: Report, _basis: Basis): FactsResult {
-  const notExamined = timeouts!.not_measured.map(({ link, sentence }): NotExamined =>
-    link ? { kind: 'links', names: [link], sentence } : { kind: 'requests', names: [], sentence },
-  )
-  return { rows: [], weaknesses: [], notExamined }
+/** Each looks at one call, and none depends on what another has found. */
+const RULES = [
+  findExits,
+  findLostConnections,
+  findLastingDamage,
+  findMissingTimeouts,
+  findPartialTimeouts,
+  findInnerTimeouts,
+  findLongWaits,
+  findStorms,
+  findEarlyRetries,
+]
+
+/** @param report of a usable run with `timeouts` */
+export function resultOfFacts(report: Report, basis: Basis): FactsResult {
+  const facts = factsIn(report.timeouts!, basis)
+  const dependences = findDependences(facts)
+  const found = [
+    ...RULES.flatMap((find) => facts.subjects.flatMap((subject) => find(facts, subject))),
+    ...facts.timeouts.links.flatMap(({ link }) => findWrongAnswers(facts, link)),
+    ...findNeeds(facts, dependences),
+  ]
+  const groups = Map.groupBy(found, idOf)
+  const entries = Array.from(groups.values(), (alike) => entryOf(facts, alike, [...groups.keys()], report.run))
+  const [matrix, needs] = [matrixOf(facts, dependences, found), likelyNeeds(facts, dependences)]
+  return {
+    rows: entries.map(({ row }) => row),
+    weaknesses: entries.map(({ weakness }) => weakness),
+    notExamined: gapsIn(facts.timeouts),
+    blindSpots: unverifiedWrites(facts, dependences),
+    ...(matrix && { matrix }),
+    ...(needs && { needs }),
+  }
 }
+
+const idOf = ({ kind, place }: Fact): string => `${kind}:${place}`
+
+/** A discovery is quoted before what is expected, and a fault on the blamed link before one further in. */
+const rankOf = ({ isExpected, link, fault }: Fact): number =>
+  2 * Number(isExpected ?? false) + Number(link !== fault.link)
+
+/** @param ids those of all weaknesses, which no other one may claim */
+function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { weakness: Weakness; row: CheckupRow } {
+  const quoted = alike.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!
+  const { kind, title, link, fault, isExpected } = quoted
+  const id = idOf(quoted)
+  const equal = alike.filter((one) => isExpected || !one.isExpected)
+  const requests = unique([quoted, ...equal].flatMap((one) => one.requests))
+  const finding = FINDINGS.find((one) => equal.some((fact) => fact.finding === one))!
+  const unnamed = requests.filter(
+    (name) =>
+      !quoted.seen.some((text) =>
+        String(text)
+          .split(/[\s,.]+/)
+          .includes(name),
+      ),
+  )
+  const tell = unnamed.length < requests.length ? message.checkupFacts.alsoRequests : message.checkupFacts.requests
+  const sentence = message.grammar.sentences([...quoted.seen, ...(unnamed.length > 0 ? [tell(unnamed)] : [])])
+  const otherIds = unique(alike.flatMap((one) => one.otherIds ?? [])).filter((one) => !ids.includes(one))
+  const row = `${TIMEOUTS_ID}-${id.replaceAll('->', '-to-').replace(/[^\p{L}\d_-]+/gu, '-')}`
+  const retest = retestOf(facts, equal)
+  const underLoad = experimentOf(facts, quoted)
+  return {
+    weakness: {
+      ...{ id, ...(otherIds.length > 0 && { other_ids: otherIds }), kind, title, sentence },
+      advice: quoted.advice ?? message.weaknesses.advice[kind],
+      ...{ finding, confirmed: true, shown_by: [{ row, finding }], run, requests },
+      ...(kind === 'hard-dependency' ? { service: calleeOf(link) } : { link, service: callerOf(link) }),
+      ...(isExpected && { is_expected: true }),
+      ...{ retest, under_load: underLoad },
+    },
+    row: {
+      ...{ id: row, experiment: TIMEOUTS_ID, name: title, fault: TIMEOUTS_ID, target: fault.link },
+      ...{ state: 'found', finding, confirmed: true, sentence, runs: [run] },
+      findings: [{ finding, confirmed: true, seen: 1, of: 1, sentence, run, remedies: [] }],
+      plan: quoted.isFlagged ? planOf(retest, facts.basis) : null,
+    },
+  }
+}
+
+function experimentOf(facts: Facts, { kind, fault, evidence }: Fact): string {
+  const failed = kind === 'unprotected-fallback' ? evidence?.links?.[0] : undefined
+  return failed ? `${calleeOf(failed)}-fallback` : experimentsFor(facts, fault)[0]!
+}
+
+/** The outer links decide whom a fact blames, so they are measured again too. */
+function retestOf(facts: Facts, alike: readonly Fact[]): Extract<Retest, { kind: 'timeouts' }> {
+  const requests = unique(alike.flatMap((one) => [...one.requests, ...(one.evidence?.requests ?? [])]))
+  const own = unique(alike.flatMap(({ link, fault, evidence }) => [link, fault.link, ...(evidence?.links ?? [])]))
+  const outer = own.flatMap((link) => requests.flatMap((request) => outerLinks(facts, request, link)))
+  return { kind: 'timeouts', links: unique([...own, ...outer]), requests }
+}
+
+/** Returns a plan that expects no flag on these links. It has the time of a strict check-up, and needs no outline. */
+function planOf({ links, requests }: Extract<Retest, { kind: 'timeouts' }>, basis: Basis): string {
+  const run = timeoutsRun({ links, ...(requests.length > 0 && { requests }) })
+  const text = run.planText!({ ...basis, isStrict: true, budgetMs: undefined })
+  return applyEdits(text, [(now) => removeValue(now, 'cluster.outline')])
+}
+
+/** A check-up doesn't ask who closes idle connections. */
+const gapsIn = ({ not_measured: gaps }: Timeouts): NotExamined[] =>
+  gaps
+    .filter(({ sentence }) => !isAbout(sentence, 'timeouts.notMeasured.noIdle'))
+    .map(({ link, sentence }) =>
+      link ? { kind: 'links', names: [link], sentence } : { kind: 'requests', names: [], sentence },
+    )

@@ -34,7 +34,7 @@ const UNCAPPED_FROM = 11
 type Measured = Pick<Timeouts, 'links' | 'requests'>
 type Found = { sentence: Message; outer?: string } | null
 
-interface Subject {
+export interface Subject {
   call: CallTimeouts
   link: LinkTimeouts
   caller: string
@@ -126,8 +126,6 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
   },
 
   'no-pause'({ call, caller, sent }) {
-    const isUnpaused = ({ attempts, pauses_ms: pauses }: Reaction): boolean =>
-      attempts! >= UNPAUSED_FROM && pauses.toSorted((a, b) => a - b)[pauses.length >> 1]! < PAUSE_MIN_MS
     const found = reactionWith(call, ['error', 'reset', 'throttled'], isUnpaused)
     return found && { sentence: say.noPause(caller, sent, found.kind) }
   },
@@ -138,6 +136,12 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
       : null
   },
 }
+
+/** Returns what a flag says about one call; null = the call doesn't get it. */
+export const flagOf = (kind: TimeoutFlagKind, subject: Subject): Found => RULES[kind](subject)
+
+export const isUnpaused = ({ attempts, pauses_ms: pauses }: Reaction): boolean =>
+  attempts! >= UNPAUSED_FROM && pauses.toSorted((a, b) => a - b)[pauses.length >> 1]! < PAUSE_MIN_MS
 
 /** Returns the flags, the gravest kind first. */
 export function findFlags(measured: Measured): TimeoutFlag[] {
@@ -159,7 +163,7 @@ export function findFlags(measured: Measured): TimeoutFlag[] {
   )
 }
 
-function subjectOf(call: CallTimeouts, link: LinkTimeouts, measured: Measured): Subject {
+export function subjectOf(call: CallTimeouts, link: LinkTimeouts, measured: Measured): Subject {
   const waiting = measured.requests.flatMap(({ calls }) =>
     calls.flatMap((row, index) => (figuresOf(measured, row) === call ? outerCalls(calls, index) : [])),
   )

@@ -64,12 +64,9 @@ export function detailsOf(row: CheckupRow, hasRuns: boolean): Section {
       ...remedies.map(remedyText),
     ]),
   ])
-  const plan: Block = {
-    kind: 'code',
-    title: grammar.labelled(say.plan, filesOfRow(row).plan),
-    text: row.plan!.trimEnd(),
-  }
-  return section(`finding-${row.id}`, translated(row.name), [...findings, plan], { summary: resultOf(row) })
+  const title = grammar.labelled(say.plan, filesOfRow(row).plan)
+  const plan: Block[] = row.plan === null ? [] : [{ kind: 'code', title, text: row.plan.trimEnd() }]
+  return section(`finding-${row.id}`, translated(row.name), [...findings, ...plan], { summary: resultOf(row) })
 }
 
 const settingsOf = ({ settings }: TriedRemedy): string =>

@@ -235,7 +235,7 @@ export function weaknessSections(checkup: Checkup, { pathOf, evidenceOf }: Reach
 /** Only a row with a finding has a file, and only its plan misses an expectation. */
 function commandFor(row: CheckupRow, { subject }: Checkup, pathOf: Reach['pathOf']): string {
   const words =
-    pathOf && row.state === 'found'
+    pathOf && row.state === 'found' && row.plan !== null
       ? ['run', pathOf(filesOfRow(row).plan)]
       : [
           'checkup',

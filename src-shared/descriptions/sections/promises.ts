@@ -22,6 +22,8 @@ export interface Promises {
   waitsMs: number
   /** for named requests, the services without which they may fail */
   needs: Record<string, string[]>
+  /** the times that the description states itself, even if they equal the defaults; absent = none */
+  stated?: ('within' | 'waits')[]
 }
 
 export interface Remedy {
@@ -52,9 +54,9 @@ export const USUAL_PROMISES: Promises = {
   needs: {},
 }
 
-/** Returns how long users may wait for an error; null = as long as by default. */
+/** Returns how long users may wait for an error; null = the description doesn't say. */
 export const ownWaitMs = (description: { promises: Promises } | null): number | null =>
-  description && description.promises.waitsMs !== USUAL_PROMISES.waitsMs ? description.promises.waitsMs : null
+  description?.promises.stated?.includes('waits') ? description.promises.waitsMs : null
 
 export function readPromises(root: PlanMap, requests: readonly string[], services: readonly string[]): Promises {
   const map = root.map('promises', { known: [...Object.keys(fields), ...(services.length > 0 ? ['needs'] : [])] })
@@ -66,8 +68,10 @@ export function readPromises(root: PlanMap, requests: readonly string[], service
       root.source.error(needs.at(request), unknownName(name, services), nearestWord(name, services))
     return written
   }
+  const stated = (['within', 'waits'] as const).filter((key) => map.has(key))
   return {
     ...values,
+    ...(stated.length > 0 && { stated }),
     freshReads: values.keepsWrites && values.freshReads, // the read of a lost write can't be fresh
     needs: Object.fromEntries(needs.keys.map((request) => [request, neededBy(request)])),
   }

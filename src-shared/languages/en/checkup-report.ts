@@ -72,10 +72,12 @@ export const checkupReport = {
       needed: 'needed',
       optional: 'optional',
       unverified: 'not judged',
+      unused: 'not used',
+      entry: 'sent to it',
       'not-seen': 'not seen',
     } as Record<Reliance, string>,
     legend:
-      'Without a needed service, the request failed without hanging. Without an optional one, it went on working; it may not use that service at all.',
+      'Without a needed service, the request failed without hanging. Without an optional one, it went on working.',
     paste:
       'If these needs are intended, put them into the description. Later check-ups then allow these failures, and report any new hard dependency.',
   },

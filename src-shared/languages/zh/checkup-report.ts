@@ -69,9 +69,11 @@ export const checkupReport: typeof en.checkupReport = {
       needed: '强依赖',
       optional: '弱依赖',
       unverified: '未判定',
+      unused: '未使用',
+      entry: '请求入口',
       'not-seen': '未观察到',
     },
-    legend: '强依赖出故障时，请求会失败，但不会卡住。弱依赖出故障时，请求照常工作；它也可能根本不用这个服务。',
+    legend: '强依赖出故障时，请求会失败，但不会卡住。弱依赖出故障时，请求照常工作。',
     paste: '如果这些强依赖符合预期，请写入描述文件。之后的体检会允许这些失败，并报告新出现的强依赖。',
   },
 

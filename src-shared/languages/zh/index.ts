@@ -7,6 +7,7 @@ import { callReport } from './call-report'
 import { causeNames, remedies, remediesAfterwards, remediesWithoutRaft } from './causes'
 import { checkupAgenda } from './checkup-agenda'
 import { checkupCalls } from './checkup-calls'
+import { checkupFacts } from './checkup-facts'
 import { checkupReport } from './checkup-report'
 import { checkups } from './checkups'
 import { commands } from './commands'
@@ -118,6 +119,7 @@ export const texts: typeof en.texts = {
   causeNames,
   checkupAgenda,
   checkupCalls,
+  checkupFacts,
   checkupReport,
   checkups,
   commands,

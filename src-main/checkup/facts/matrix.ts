@@ -1,0 +1,103 @@
+/** How each request fares without each service: the matrix of a check-up, and what `promises.needs` may list. */
+import { calleeOf, callerOf } from '@shared/call-by-call/settings'
+import type { Matrix } from '@shared/checkup/weaknesses'
+import { message } from '@shared/languages/message'
+import { linkNames } from '@shared/plan/topology/services'
+import type { BlindSpot } from '@shared/run/blind-spots'
+import type { Reliance } from '@shared/vocabulary/checkup'
+import { requestsSent } from '@shared/workload/workload'
+import { needsOf, promisesOf } from '../base-plan'
+import { type Fact, type Facts, isRead, subjectsOn, traitsOn, unique } from './fact'
+import type { Dependence } from './needs'
+import { isBystander } from './uses'
+
+const OF_WAITS: readonly Fact['kind'][] = ['long-wait', 'head-only-timeout', 'unprotected-fallback']
+
+/** Returns undefined if no request can depend on a service. */
+export function matrixOf(facts: Facts, dependences: readonly Dependence[], found: readonly Fact[]): Matrix | undefined {
+  const { timeouts, basis } = facts
+  const called = linkNames(basis.plan.cluster).map(calleeOf)
+  const measured = [...requestsSent(basis.plan), ...timeouts.requests].map(({ name }) => name)
+  const requests = basis.plan.workload.requests.filter(({ name }) => measured.includes(name))
+  const entryOf = (request: string) => timeouts.requests.find(({ name }) => name === request)?.to
+  const services = basis.plan.cluster.services
+    .map(({ name }) => name)
+    .filter((service) => called.includes(service) && requests.some(({ name }) => entryOf(name) !== service))
+  const unverified = unverifiedWrites(facts, dependences)
+
+  function cellOf(request: string, service: string): Reliance {
+    if (entryOf(request) === service) return 'entry'
+    const own = found.filter(
+      ({ requests: names, fault }) => names.includes(request) && calleeOf(fault.link) === service,
+    )
+    const kinds = dependences.flatMap((one) =>
+      one.request === request && calleeOf(one.link) === service ? one.kind : [],
+    )
+    if (own.some(({ kind }) => kind === 'wrong-answers')) return 'wrong-answers'
+    if (own.some(({ kind, isAnsweredInTime }) => OF_WAITS.includes(kind) && !isAnsweredInTime)) return 'hangs'
+    if (kinds.includes('needed')) return 'needed'
+    // Neither a crash nor a lasting failure is what a request needs, and an inner timeout can undo its fallback.
+    const hasFailed = own.some(({ kind, finding }) => finding === 'no-recovery' || kind === 'inner-timeout')
+    if (kinds.includes('needless') || (hasFailed && kinds.includes('optional'))) return 'needless'
+    if (unverified.some(({ names, link }) => names.includes(request) && calleeOf(link!) === service))
+      return 'unverified'
+    if (kinds.length > 0) return kinds.includes('not-seen') ? 'not-seen' : 'optional'
+    if (isBystander(timeouts, request, service)) return 'unused'
+    // It calls the service only as a fallback.
+    return entryOf(request) === undefined || hasFailed ? 'not-seen' : 'optional'
+  }
+
+  const rows = requests.map(({ name }) => ({ name, cells: services.map((service) => cellOf(name, service)) }))
+  return services.length === 0 ? undefined : { services, requests: rows }
+}
+
+/** Returns the writes that were confirmed while a call failed that may store them, and whose effects no check looks for. */
+export function unverifiedWrites(facts: Facts, dependences: readonly Dependence[]): BlindSpot[] {
+  const { plan, description } = facts.basis
+  if (!promisesOf(description).keepsWrites) return []
+  // An implied check reads what a request has stored, and knows nothing of the message that it should have sent.
+  const isChecked = (request: string): boolean =>
+    plan.workload.checks?.some(({ kind, each, isImplied }) => kind === 'effect' && each === request && !isImplied) ??
+    false
+  const mayStore = ({ request, link }: Dependence): boolean => {
+    const { calls } = facts.timeouts.requests.find(({ name }) => name === request)!
+    const { callsApplication } = traitsOn(facts, link)
+    const hasFallback = subjectsOn(facts, link).some(({ call }) => call.after.reset?.fallbacks.length)
+    const isMade = (name: string | null): boolean => calls.some((row) => row.link === link && row.call === name)
+    return (
+      !hasFallback &&
+      subjectsOn(facts, link).some(
+        ({ call }) => call.kind !== 'read' && (isMade(call.call) || (!callsApplication && call.request === request)),
+      )
+    )
+  }
+  const doubtful = dependences.filter(
+    (one) => one.kind === 'optional' && !isRead(facts, one.request) && !isChecked(one.request) && mayStore(one),
+  )
+  return [...Map.groupBy(doubtful, ({ link }) => link)].map(([link, own]) => {
+    const names = own.map(({ request }) => request)
+    const sentence = message.blindSpots.undelivered(names, callerOf(link), calleeOf(link))
+    return { kind: 'undelivered-writes', names, link, sentence }
+  })
+}
+
+/** Returns `promises.needs` with the services that were needed; undefined = the description has them all. */
+export function likelyNeeds(
+  { basis }: Facts,
+  dependences: readonly Dependence[],
+): Record<string, string[]> | undefined {
+  const { plan, description } = basis
+  const needed = Map.groupBy(
+    dependences.filter(({ kind }) => kind === 'needed'),
+    ({ request }) => request,
+  )
+  const grown = [...needed].flatMap(([request, own]) => {
+    const declared = needsOf(request, description)
+    const services = plan.cluster.services.flatMap(({ name }) =>
+      own.some(({ link }) => calleeOf(link) === name) ? name : [],
+    )
+    const all = unique([...declared, ...services])
+    return all.length > declared.length ? [[request, all] as const] : []
+  })
+  return grown.length === 0 ? undefined : { ...promisesOf(description).needs, ...Object.fromEntries(grown) }
+}

@@ -1,0 +1,68 @@
+/** The weaknesses that single requests show in a check-up. Those that a flag of the timeouts shows use its sentence. */
+import type { BadAnswerKind, FailureKind } from '../../vocabulary/timeouts'
+import { listed, plural } from './grammar'
+import { duration } from './numbers'
+
+type Got = 'usual' | 'other' | 'wrong' | 'error' | 'none'
+
+const withStatus = (status: number | null): string => (status === null ? '' : ` with status ${status}`)
+
+export const checkupFacts = {
+  title: {
+    noTimeoutSeen: (caller: string, called: string, ms: number) =>
+      `${caller} doesn’t time out on ${called} within ${duration(ms)}`,
+    noConnectTimeout: (caller: string, called: string) =>
+      `The timeout of ${caller} for ${called} doesn’t cover connecting`,
+    noReconnect: (caller: string, called: string) => `${caller} doesn’t reconnect to ${called}`,
+    noRecovery: (caller: string, called: string) => `${caller} doesn’t recover from a failed call to ${called}`,
+    wrongAnswers: (caller: string, called: string) => `${caller} gives wrong answers when ${called} fails`,
+    needless: (requests: string[], service: string) =>
+      `${listed(requests)} ${requests.length === 1 ? 'fails' : 'fail'} needlessly when ${service} fails`,
+  },
+  /** Each is a clause. `call` is such as `POST /charges on payments`, or the name of a service. */
+  fault: {
+    reset: (call: string) => `the connection for ${call} was reset`,
+    error: (call: string) => `${call} returned an error`,
+    throttled: (call: string) => `${call} was throttled`,
+    silence: (call: string) => `${call} gave no answer`,
+    cut: (call: string) => `the answer of ${call} was cut short`,
+    garbled: (call: string) => `${call} answered 200 with an error in the body`,
+    stall: (call: string) => `the answer of ${call} stalled`,
+  } satisfies Record<FailureKind | BadAnswerKind | 'stall', (call: string) => string>,
+  /** a clause */
+  user: (request: string, got: Got, status: number | null, afterMs: number | null) => {
+    const what = {
+      usual: 'got its usual answer',
+      other: 'got a good answer',
+      wrong: `got a wrong answer${withStatus(status)}`,
+      error: `failed${withStatus(status)}`,
+      none: 'got no answer',
+    }[got]
+    return `${request} ${what}${afterMs === null ? '' : ` ${got === 'none' ? 'within' : 'after'} ${duration(afterMs)}`}`
+  },
+  when: (fault: string, clause: string) => `When ${fault}, ${clause}.`,
+  meanwhile: (clause: string) => `As a result, ${clause}.`,
+  requests: (requests: string[]) => `This affects ${listed(requests)}.`,
+  alsoRequests: (requests: string[]) => `This also affects ${listed(requests)}.`,
+  exited: (service: string) => `the process of ${service} exited`,
+  lasts: (fault: string, watchedMs: number, clause: string) =>
+    `After ${fault}, only a restart helped: ${duration(watchedMs)} after the fault had ended, ${clause}.`,
+  noCall: (caller: string, called: string) => `${caller} no longer called ${called}.`,
+  stillError: (called: string, code: string) => `Its calls to ${called} failed with ${code}.`,
+  waited: (caller: string, call: string, timeoutMs: number, attempts: number) =>
+    `${caller} waits ${duration(timeoutMs)} for ${call}${attempts > 1 ? `, in each of ${attempts} attempts` : ''}.`,
+  promised: (key: string, ms: number, isStated: boolean) =>
+    `promises.${key} ${isStated ? 'allows' : 'defaults to'} ${duration(ms)}.`,
+  fallbackOf: (call: string) => `It is the fallback for ${call}.`,
+  sent: (caller: string, call: string, attempts: number) => `${caller} sent ${call} ${plural(attempts, 'time')}`,
+  retriedEarly: (caller: string, call: string, retries: number, pauseMs: number, askedMs: number) =>
+    `${call} asked for a pause of ${duration(askedMs)}. ${caller} repeated it ${plural(retries, 'time')} before that had passed, first after ${duration(pauseMs)}.`,
+  /** Each says why a failure is needless. */
+  needless: {
+    isCache: (cache: string, origin: string) => `${cache} acts as a cache: after a miss, the request calls ${origin}.`,
+    isLate: (service: string) => `Without a fault, its answer doesn’t wait for ${service}.`,
+  },
+  ifIntended: (request: string, service: string) =>
+    `If ${request} can’t work without ${service}, list that under promises.needs.`,
+  underLoad: (command: string) => `Only single requests have shown it. To see it under load, run: ${command}`,
+}
