@@ -160,6 +160,8 @@ requests: { order: POST /orders }
       .map(({ id }) => `cache-${id.replace(/crash-(\w+)/, '$1-dies').replace(/(\w+)-(leader|follower)\b/, '$2-$1')}`)
     expect(batteryOf(inside!.plan).map(({ id }) => id)).toEqual([
       'no-fault',
+      'timeouts',
+      'call-by-call',
       ...['dies', 'deploy', 'starts-without-cache'].map((what) => `web-${what}`),
       ...['down', 'silent', 'slow', 'failing'].map((what) => `cache-${what}`),
       ...['dead-connections', 'just-in-time', 'too-late'].map((what) => `cache-${what}`),
@@ -167,7 +169,6 @@ requests: { order: POST /orders }
       'spike',
       'spike-lower',
       'spike-with-delays',
-      'call-by-call',
     ])
   })
 

@@ -1,4 +1,4 @@
-/** How a check-up confirms and reports what its search call by call has found. The search is a recorded one. */
+/** How a check-up reports what its search call by call has found. The search is a recorded one. */
 import { parse } from 'yaml'
 import { describe, expect, it } from 'vitest'
 import { message } from '@shared/languages/message'
@@ -9,6 +9,7 @@ import { withAccepted } from '@shared/checkup/accepted'
 import type { Checkup } from '@shared/checkup/checkup'
 import { verdictOf } from '@shared/checkup/document/weaknesses'
 import { blindSpotsField } from '@shared/run/blind-spots'
+import { linksRetriedWhenLate } from '../../../src-main/checkup/experiments/one-at-a-time'
 import { openQuestions } from '../../../src-main/judge/blind-spots/open-questions'
 import { QUESTION, withQuestion } from '../../questions'
 import { judgeRecord } from '../../records/judged'
@@ -18,31 +19,19 @@ const { model } = judgeRecord('call-by-call/ticket-shop')
 const found = model.report.effects!
 const nothing = { ...found, findings: [] }
 
-/** @param comesAgain whether the plan of a finding shows it */
-const searched = (search: Effects, comesAgain = true, isStrict = false) =>
+const searched = (search: Effects, isStrict = false) =>
   checkedUp(
     'ticket-shop',
-    (_id, _round, { callByCall }) => {
-      if (!callByCall)
-        return { more: { links: [{ link: 'orders->payments', speaks: 'http', used_by: null, periods: [] }] } }
-      const isOwn = ({ faults }: Effects['findings'][number]): boolean =>
-        comesAgain &&
-        faults.every(
-          ({ call, fault }, at) =>
-            `${callByCall.faults![at]?.call} ${callByCall.faults![at]?.fault}` === `${call} ${fault}`,
-        )
-      if (callByCall.faults) return { more: { effects: { ...search, findings: search.findings.filter(isOwn) } } }
-      return { more: { effects: search, ...blindSpotsField(openQuestions(search)) } }
-    },
+    (id) => (id === 'call-by-call' ? { more: { effects: search, ...blindSpotsField(openQuestions(search)) } } : {}),
     { only: ['call-by-call'], isStrict },
   )
 
-it('each finding is a weakness, which its own plan confirms on a fresh system', async () => {
+it('each finding of a search on a fresh system is a confirmed weakness, with a plan of its own', async () => {
   const { result, runs, row } = await searched(found)
   const ids = found.findings.map(({ id }) => `call-by-call-${id}`)
-  expect(runs.map(({ variant }) => variant)).toEqual(['no-fault', 'call-by-call', ...ids])
-  expect(runs.slice(2).filter(({ report }) => report.continues)).toEqual([])
-  expect(result.rows.map(({ id }) => id)).toEqual(['no-fault', ...ids])
+  expect(runs.map(({ variant }) => variant)).toEqual(['timeouts', 'call-by-call'])
+  expect(runs.filter(({ report }) => report.continues)).toEqual([])
+  expect(result.rows.map(({ id }) => id)).toEqual(['timeouts', ...ids])
   expect(result.answer).toBe('failed')
   expect(new Set(result.weaknesses!.map(({ id }) => id)).size).toBe(4)
   expect(result.weaknesses).toContainEqual(
@@ -54,24 +43,22 @@ it('each finding is a weakness, which its own plan confirms on a fresh system', 
   expect(parse(plan!).cluster).not.toHaveProperty('outline')
 })
 
+it('answers also come late where a caller repeats a call only after its timeout', () => {
+  const link = (name: string, reset: number, silence: number, ms: number | null = 500) => ({
+    link: name,
+    calls: [
+      { waits: { answer: { ms } }, after: { reset: { total: reset }, silence: { total: silence, attempts: silence, pauses_ms: [] } } },
+    ],
+  })
+  const links = [link('a->late', 1, 2), link('a->always', 3, 3), link('a->never', 1, 1), link('a->slow', 1, 3, 7_000)]
+  expect(linksRetriedWhenLate({ links } as never)).toEqual(['a->late'])
+})
+
 it('a finding after a restart is a weakness of the service', async () => {
   const faults = [{ link: 'user->orders', call: 'order', nth: 1, fault: 'restart-callee' as const }]
   const { result } = await searched({ ...found, findings: [{ ...found.findings[0]!, faults }] })
   expect(result.weaknesses).toMatchObject([{ service: 'orders', confirmed: true }])
   expect(result.weaknesses![0]).not.toHaveProperty('link')
-})
-
-it('a finding that two fresh systems do not show stays unconfirmed', async () => {
-  const { result, runs } = await searched({ ...found, findings: [{ ...found.findings[0]!, certainty: 'fact' }] }, false)
-  expect(runs).toHaveLength(4)
-  expect(result.rows[1]!.findings).toMatchObject([{ confirmed: false, only_warm: true, seen: 1, of: 3 }])
-  expect(result.answer).toBe('open')
-})
-
-it('a mere risk that two fresh systems do not show is no weakness, but is noted', async () => {
-  const { result } = await searched({ ...found, findings: [{ ...found.findings[0]!, certainty: 'risk' }] }, false)
-  expect([result.weaknesses, result.answer]).toEqual([[], 'passed'])
-  expect(result.not_examined!.map(({ sentence }) => sentence).join()).toContain('not on two fresh systems')
 })
 
 it('a search without a finding counts its faults, and one that ran out of time says so', async () => {
@@ -86,7 +73,7 @@ it('a search without a finding counts its faults, and one that ran out of time s
 })
 
 it('a question is no weakness, but the headline counts it, and the result says how to answer it', async () => {
-  const { result, row } = await searched(withQuestion(model, './system.yaml').report.effects!, true, true)
+  const { result, row } = await searched(withQuestion(model, './system.yaml').report.effects!, true)
   expect([result.weaknesses, result.answer]).toEqual([[], 'passed'])
   expect(verdictOf(result)).toMatchObject({ tone: 'weak', sentence: expect.stringContaining('1 question about order') })
   const notes = result.not_examined!.map(({ sentence }) => sentence).join()
@@ -114,11 +101,11 @@ it('a search that could see no effect says so', async () => {
 
 it('an inconclusive search is not survived, and does not pass a strict check-up', async () => {
   const inconclusive = message.footprints.inconclusive.nothingVisible(['order'])
-  const { result, row, plans } = await searched({ ...nothing, inconclusive }, true, true)
+  const { result, row, allPlans } = await searched({ ...nothing, inconclusive }, true)
   expect([row('call-by-call').state, result.answer]).toEqual(['unverified', 'open'])
   expect(result.blind_spots).toMatchObject([{ kind: 'inconclusive-search' }])
-  expect(plans[1]!.callByCall!.budget.timeMs).toBe(600_000)
-  expect((await searched(nothing, true, true)).result.answer).toBe('passed')
+  expect(allPlans[1]!.callByCall!.budget.timeMs).toBe(600_000)
+  expect((await searched(nothing, true)).result.answer).toBe('passed')
 })
 
 describe('two findings of one request on one link', () => {

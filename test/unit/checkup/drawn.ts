@@ -1,6 +1,7 @@
 /** Performs a check-up with drawn results instead of runs. */
 import type { Plan } from '@shared/plan/plan'
 import { expectedDurationMs, phaseTimes, planDurationMs } from '@shared/plan/time/phases'
+import { linkNames } from '@shared/plan/topology/services'
 import { isUsable } from '@shared/run/evidence'
 import type { RequestImpact } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
@@ -72,6 +73,7 @@ export async function checkedUp(
     only = [],
     set = [],
     budgetMs,
+    again,
     refusals = {},
     isStrict = false,
     stopAfter = 500,
@@ -80,7 +82,7 @@ export async function checkedUp(
     startMs,
   }: Options = {},
 ) {
-  const found = { ...(await examined(system, { only, set, budgetMs })), refusals, isStrict }
+  const found = { ...(await examined(system, { only, set, budgetMs, again })), refusals, isStrict }
   const design = new CheckupDesign(found, descriptionFor(found.plan, found.systems)?.remedies)
   const soFar = { seeds: Array.from({ length: ROUNDS }, (_, round) => round + 1), runs: [...stored] }
   const plans: Plan[] = []
@@ -88,7 +90,7 @@ export async function checkedUp(
   let kept: string[] | undefined
   for (let { next } = design.agenda(soFar); next && soFar.runs.length < stopAfter; { next } = design.agenda(soFar)) {
     const { plan } = design.variant(next.variant, soFar)
-    const id = judgedId(plan) ?? plan.timeline.at(-1)?.id ?? 'no-fault'
+    const id = idOf(plan)
     const used = next.isWarm ? kept : undefined
     const drawn = draw(id, next.round, plan, used) ?? {}
     agendas.push(design.agenda(soFar))
@@ -96,13 +98,36 @@ export async function checkedUp(
     const run = runOf(next.variant, `run-${soFar.runs.length}`, soFar.seeds[next.round]!, plan, drawn)
     soFar.runs.push(timed(run, plan, soFar.runs.at(-1), used ? null : (startMs ?? TIMES.startMs)))
     const isFit = isUsable(run.report) && !countsOf([run]).some(({ finding }) => isSevere(finding))
-    kept = keepsSystems && isFit ? [...(used ?? []), id] : undefined
+    kept = keepsSystems && isFit && hasLoad(plan) ? [...(used ?? []), id] : undefined
   }
   const end = design.agenda(soFar).next ? 'CANCELED' : 'COMPLETED'
   const header = { comparison: 'c1', title: 'Drawn', started: '2026-12-26T08:00:00.000Z', invalid: [], seconds: 1 }
   const result = design.combine(soFar, { ...header, end, seed: 1, system })
   const row = (id: string) => result.rows.find((one) => one.id === id)!
-  return { result, row, plans, agendas, runs: soFar.runs, variants: soFar.runs.map(({ variant }) => variant) }
+  const variants = soFar.runs.filter(({ report }) => !report.timeouts && !report.effects).map(({ variant }) => variant)
+  // `plans` and `variants` are those under load. `runs` and `agendas` also have those of single requests.
+  return { result, row, plans: plans.filter(hasLoad), allPlans: plans, agendas, runs: soFar.runs, variants }
+}
+
+const hasLoad = ({ timeouts, callByCall }: Plan): boolean => !timeouts && !callByCall
+
+function idOf(plan: Plan): string {
+  if (!hasLoad(plan)) return plan.timeouts ? 'timeouts' : 'call-by-call'
+  return judgedId(plan) ?? plan.timeline.at(-1)?.id ?? 'no-fault'
+}
+
+/** Returns what single requests show on a system without a weakness. `Drawn.more` can replace it. */
+function soundFacts({ timeouts, callByCall, cluster }: Plan): Partial<Report> {
+  const common = { requests: [], inconclusive: null, took_ms: 5_000 }
+  if (callByCall) {
+    const lists = { findings: [], intended: [], not_hit: [], background: [], not_seen: [] }
+    return { effects: { ...common, ...lists, attempts: 9, faults_hit: 6 } }
+  }
+  if (!timeouts) return {}
+  const attempts = { reset: 1, error: 1, throttled: 1, silence: 1 }
+  const links = (timeouts.links ?? linkNames(cluster)).map((link) => ({ link, protocol: null, attempts, calls: [] }))
+  const waits = { longest_ms: timeouts.longestMs, longest_wait_ms: 1_000 }
+  return { timeouts: { ...common, ...waits, links, flags: [], not_measured: [], uses: [] } }
 }
 
 /** Returns when the load of a drawn run has ended, in ms since the check-up began. */
@@ -123,7 +148,9 @@ function timed(run: StudyRun, plan: Plan, before: StudyRun | undefined, startMs:
     timeline: {
       ...run.timeline,
       phases: phaseTimes(plan),
-      toMs: (hasRecovered ? expectedDurationMs : planDurationMs)(plan),
+      toMs:
+        (run.report.effects ?? run.report.timeouts)?.took_ms ??
+        (hasRecovered ? expectedDurationMs : planDurationMs)(plan),
     },
   }
 }
@@ -199,6 +226,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       ...(drawn.requests && {
         impact: [{ fault: judgedId(plan) ?? null, from_ms: 0, to_ms: 1, requests: impactOf(drawn.requests) }],
       }),
+      ...soundFacts(plan),
       ...drawn.more,
     },
     timeline: { ...model.timeline, nodes: nodes.map((id) => ({ id, spans: spansOf(id) })) },

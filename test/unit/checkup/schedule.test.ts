@@ -7,6 +7,27 @@ const STUCK: Drawn = { values: { 'recovery.from_heal': 20_000 }, backMs: 23_000 
 const only = ['payments', 'stock', 'orders'].flatMap((name) => [`${name}-silent`, `${name}-down`, `${name}-failing`])
 
 describe('the order', () => {
+  it('begins with single requests, and a load that fails without a fault ends only the load', async () => {
+    const draw: Draw = (id) => (id === 'no-fault' ? { values: { availability: 0.5 } } : {})
+    const { runs, row } = await checkedUp('shop', draw)
+    expect([...new Set(runs.map(({ variant }) => variant))]).toEqual(['timeouts', 'call-by-call', 'no-fault'])
+    expect([row('timeouts').state, row('call-by-call').state]).toEqual(['survived', 'survived'])
+  })
+
+  it('of a recheck has only the retests, and no load unless one needs it', async () => {
+    const faults = [{ link: 'orders->payments', call: 'POST /charges', nth: 1, fault: 'lost-answer' as const }]
+    const again = [
+      { weakness: 'a', retest: { kind: 'timeouts' as const, links: ['orders->payments'], requests: ['order'] } },
+      { weakness: 'b', retest: { kind: 'call-by-call' as const, request: 'order', faults } },
+    ]
+    const { allPlans, result } = await checkedUp('shop', undefined, { again })
+    expect(allPlans).toMatchObject([
+      { timeouts: { links: ['orders->payments'], requests: ['order'] } },
+      { callByCall: { faults } },
+    ])
+    expect(result.answer).toBe('passed')
+  })
+
   it('gives every dependency its likeliest experiment before any gets a rarer one', async () => {
     const { variants } = await checkedUp('shop', undefined, { only })
     const kinds = variants.slice(1).map((one) => one.split('-')[1])
@@ -119,11 +140,12 @@ describe('a time budget', () => {
     expect(`${result.summary}`).toMatch(new RegExp(`survived ${tried} of ${tried} faults\\..* left out ${left} faults`))
   })
 
-  it('confirms what its last experiment has found, even if that takes longer than expected', async () => {
-    const last = (await checkedUp('shop', undefined, { only, budgetMs })).variants.at(-1)!
-    const { row, result } = await checkedUp('shop', (id) => (id === last ? STUCK : undefined), { only, budgetMs })
-    expect(row(last)).toMatchObject({ finding: 'no-recovery', confirmed: true })
-    expect(result.answer).toBe('failed')
+  it.each([45_000, 60_000, 75_000, 90_000])('of %d ms is kept, whichever experiment finds something', async (ms) => {
+    for (const stuck of (await checkedUp('shop', undefined, { only, budgetMs: ms })).variants.slice(1)) {
+      const { row, runs, result } = await checkedUp('shop', (id) => (id === stuck ? STUCK : {}), { only, budgetMs: ms })
+      expect(endMsOf(runs.at(-1)!)).toBeLessThanOrEqual(ms)
+      expect([row(stuck).finding, result.answer]).toEqual(['no-recovery', row(stuck).confirmed ? 'failed' : 'open'])
+    }
   })
 
   it('that allows no fault gives no answer', async () => {
@@ -155,13 +177,13 @@ describe('a time budget', () => {
     expect(await variantsAfter(runs.with(3, paused))).toEqual(await variantsAfter(runs))
   })
 
-  it('leaves out the long run for hanging users first, and says so', async () => {
-    const requests = { order: { good: 0, real_ends: [{ ending: 'waiting', ms: 2_900, requests: 3 } as const] } }
-    const draw: Draw = (id) => (id === 'payments-silent' ? { requests, values: { 'response.p90 order': 2_500 } } : {})
-    const both = ['payments-silent', 'payments-failing']
-    expect((await checkedUp('shop', draw, { only: both })).variants.at(-1)).toBe('payments-silent for 35s')
-    const { variants, result } = await checkedUp('shop', draw, { only: both, budgetMs })
-    expect([variants.at(-1), result.left_out]).toEqual(['payments-failing', []])
-    expect(`${result.summary}`).toContain('left out further runs')
+  it('gives single requests a share of it, and repeats them whole if it is raised', async () => {
+    const first = await checkedUp('shop', undefined, { budgetMs: 30_000 })
+    expect(first.allPlans[0]!.timeouts!.budgetMs).toBe(12_000)
+    const { runs } = await checkedUp('shop', undefined, { stored: first.runs })
+    expect(runs.filter(({ report }) => report.timeouts).map(({ variant }) => variant)).toEqual([
+      'timeouts in 12s',
+      'timeouts',
+    ])
   })
 })

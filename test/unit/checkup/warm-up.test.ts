@@ -27,7 +27,7 @@ it('a system that has stayed bad gets no second run', async () => {
 
 it('accepts a fixed warm-up, and a rate that is never lowered', async () => {
   const set = ['phases.warmup=10s', 'load[0].rate=20/s']
-  const [plan] = (await checkedUp('shop', undefined, { set, stopAfter: 1 })).plans
+  const [plan] = (await checkedUp('shop', undefined, { set, stopAfter: 3 })).plans
   expect([plan!.phases.warmupMs, plan!.phases.steadyWithinMs]).toEqual([10_000, undefined])
   expect(plan!.loads[0]).not.toHaveProperty('mayBeLowered')
 })
