@@ -29,7 +29,7 @@ export function scheduleOf(wanted: readonly Wanted[], pace: TimeEstimate, budget
 }
 
 /** Whether it is a run under load that may bring a new finding. */
-export const isExperiment = ({ purpose }: Wanted): boolean => ['probe', 'first', 'last-try'].includes(purpose)
+const isExperiment = ({ purpose }: Wanted): boolean => ['probe', 'first', 'last-try'].includes(purpose)
 
 function neededMs(one: Wanted, pace: TimeEstimate): number {
   const usualMs = ownMs(one, pace) + reserveOf(one) * freshMs(one, pace)
