@@ -15,8 +15,8 @@ export interface ArmedFault extends Pick<HookSetting, 'repeats'> {
   id: string
   /** such as `orders->payments`, with all replicas at both ends */
   link: string
-  /** as `callName` returns it */
-  call: string
+  /** as `callName` returns it; absent = every call */
+  call?: string
   /** the words that `callName` takes for ids */
   words?: readonly string[]
   /** 1 = the first request of this name since arming. Calls that other faults hit count too */
@@ -133,5 +133,17 @@ export class CallWatch {
 
 function hookOf({ id, link, call, words = [], nth, fault, values, isPoll = false, repeats }: ArmedFault): ArmedHook {
   const all = { ...(fault !== TRICKLE && fault !== SLOW_ANSWER && defaultsOf(faultOf(fault))), ...values, nth }
-  return { id, link, hook: { fault, values: all, seed: 0, call, words, isPoll, ...(repeats && { repeats }) } }
+  return {
+    id,
+    link,
+    hook: {
+      fault,
+      values: all,
+      seed: 0,
+      ...(call !== undefined && { call }),
+      words,
+      isPoll,
+      ...(repeats && { repeats }),
+    },
+  }
 }

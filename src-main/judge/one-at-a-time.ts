@@ -86,8 +86,8 @@ function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedR
   }
 }
 
-function foundInRounds({ rounds = [] }: LongRecords, plan: Plan, run: TimedRun): Found {
-  const judged = judgeTimeouts(plan, rounds, run.closing?.end)
+function foundInRounds({ rounds = [], closing }: LongRecords, plan: Plan, run: TimedRun): Found {
+  const judged = judgeTimeouts(plan, rounds, run.closing?.end, closing?.loadStartNs ?? 0)
   const timeouts = { ...judged, links: judged.links.map((one) => ({ ...one, ...unreadOn(one.link, run) })) }
   const links = [...new Set(timeouts.not_measured.flatMap(({ link }) => link ?? []))]
   const sentence = message.timeouts.notMeasured.inShort(links)

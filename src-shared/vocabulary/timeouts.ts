@@ -36,7 +36,8 @@ export const UNANSWERED_KINDS: readonly FailureKind[] = ['silence', 'reset']
 /**
  * What the lab finds out with one request.
  * - A kind of failure: what happens if each attempt fails so. `silence` also shows the wait for an answer.
- * - Another kind of wait: that wait.
+ * - A kind of bad answer: what happens if each attempt gets it.
+ * - Another kind of wait: that wait. `refused` also shows the fallbacks that only a service which is down leads to.
  * - `own-timeout`: the wait for an answer, if the caller doesn't learn that its own caller has left.
  * - `awaited`: whether anybody waits for the call.
  * - `leave`: whether the call goes on after the user has left.
@@ -44,9 +45,13 @@ export const UNANSWERED_KINDS: readonly FailureKind[] = ['silence', 'reset']
  * - `slow`: whether the caller takes a good answer that comes after a certain time.
  */
 export type QuestionKind =
-  FailureKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'awaited' | 'leave' | 'proof' | 'slow'
+  FailureKind | BadAnswerKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'awaited' | 'leave' | 'proof' | 'slow'
 
 export const isFailure = (kind: QuestionKind): kind is FailureKind => FAILURE_KINDS.some((one) => one === kind)
+
+/** Whether a question hits each attempt of a call, and follows the request to its end. */
+export const showsReaction = (kind: QuestionKind): kind is FailureKind | BadAnswerKind =>
+  isFailure(kind) || BAD_ANSWER_KINDS.some((one) => one === kind)
 
 /** What can be wrong with the timeouts and retries of a link, the gravest first. */
 export const TIMEOUT_FLAG_KINDS = [

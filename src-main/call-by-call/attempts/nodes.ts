@@ -83,6 +83,11 @@ export class Nodes {
     return true
   }
 
+  /** Whether `takeCrashed` would return any. */
+  get hasCrashed(): boolean {
+    return this.crashed.size > 0
+  }
+
   /** Returns the nodes that have exited by themselves since the last call. */
   takeCrashed(): string[] {
     const crashed = [...this.crashed]

@@ -5,15 +5,16 @@ import { entryNodes } from '@shared/plan/topology/services'
 import type { RequestAttempt, SeenAnswer } from '@shared/run/records/attempt'
 import type { Cluster } from '../../cluster/cluster'
 import { type HeldRequest, NamedSender } from '../../load/named/sender'
+import type { UsualAnswers } from '../../load/named/usual-answers'
 
 /** The request that another one needs, and why it has failed. */
 export type Unprepared = NonNullable<RequestAttempt['unprepared']>
 
 /** @param cluster is ready */
-export function createSender(plan: Plan, cluster: Cluster): NamedSender {
+export function createSender(plan: Plan, cluster: Cluster, usual?: UsualAnswers): NamedSender {
   const entries = entryNodes(plan).map((id) => ({ id, port: cluster.clientPort(plan.loads[0]!.name, id) }))
   const workload = cluster.system.clients.described as NamedWorkload
-  return new NamedSender(workload, entries, (what) => cluster.broken(what), cluster.lab.hide)
+  return new NamedSender(workload, entries, (what) => cluster.broken(what), cluster.lab.hide, usual)
 }
 
 /** Sends all that a request needs, and returns it with its values. Only logins are used again. */

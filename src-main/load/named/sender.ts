@@ -15,6 +15,7 @@ import { type FilledRequest, NamedLoad } from './load'
 import { NamedRequests, secretsOf } from './requests'
 import { shapeOf } from './shape'
 import { type TemplateValue, valueText } from './template'
+import type { UsualAnswers } from './usual-answers'
 import { type NamedVerdict, withPlaceholders } from './verdict'
 
 const SHOWN_CHARS = 300
@@ -77,6 +78,7 @@ export class NamedSender {
   /**
    * @param onBroken is called with what is wrong with a client program
    * @param onCredential gets each credential that it sends or keeps
+   * @param usual compares answers with those before the first fault
    * @throws FaultlineError if a secret is missing, or a file can't be used
    */
   constructor(
@@ -84,8 +86,9 @@ export class NamedSender {
     private readonly nodes: readonly ClientNode[],
     private readonly onBroken: (what: Message) => void = () => undefined,
     onCredential?: Secrets['onHide'],
+    usual?: UsualAnswers,
   ) {
-    this.requests = new NamedRequests(workload, randomInt(2 ** 31), secretsOf(workload, onCredential))
+    this.requests = new NamedRequests(workload, randomInt(2 ** 31), secretsOf(workload, onCredential), undefined, usual)
     this.load = new NamedLoad(this.requests, nodes, Math.random)
   }
 

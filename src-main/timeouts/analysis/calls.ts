@@ -1,7 +1,7 @@
 /** Combines the answers to all questions about one call. */
 import type { Target } from '@shared/run/records/round'
 import type { CallTimeouts, NamedSetting, Reaction, Wait } from '@shared/timeouts/timeouts'
-import { FAILURE_KINDS, type QuestionKind } from '@shared/vocabulary/timeouts'
+import { BAD_ANSWER_KINDS, FAILURE_KINDS, type QuestionKind } from '@shared/vocabulary/timeouts'
 import { measureDeadline } from './deadlines'
 import { isWhole, readReaction } from './reactions'
 import { measureSlow } from './slow'
@@ -46,6 +46,7 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
     const [last, before] = reactions
     return before?.opens_breaker && before.attempts! > last!.attempts! ? before : (last ?? null)
   }
+  const afterBadAnswer = present(Object.fromEntries(BAD_ANSWER_KINDS.map((kind) => [kind, reactionTo(kind)])))
   const failed = target.behind.at(-1)
   const isBlocking = survey.asked.some(
     ({ sending }) => sending.blocksOthers && keyOf(sending.question!.target) === keyOf(target),
@@ -69,6 +70,7 @@ export function measureCall(survey: Survey, target: Target): CallTimeouts {
     ...(reconnect && { reconnect: { is_seen: reconnect.isSeen, watched_ms: reconnect.watchedMs } }),
     waits: present(waits),
     after: present(Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, reactionTo(kind)]))),
+    ...(Object.keys(afterBadAnswer).length > 0 && { after_bad_answer: afterBadAnswer }),
     goes_on: goesOn,
     ...(isBlocking && { blocks_others: true }),
     ...(setting && { setting }),

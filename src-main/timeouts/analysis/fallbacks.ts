@@ -34,9 +34,11 @@ export function findFallbacks(trace: Trace, alike: readonly Trace[], usual: Usua
 }
 
 /** Returns the calls after the first hit that the request doesn't make without a fault. */
-export function unusualCalls({ calls, hits: [first] }: Trace, usual: UsualKeys): TracedCall[] {
+export function unusualCalls({ calls, hits: [first], sending }: Trace, usual: UsualKeys): TracedCall[] {
   if (!first) return []
-  const known = new Set(calls.filter(({ atMs }) => atMs <= first.atMs).map(keyOf))
+  // The time of a call that was refused is only an estimate.
+  const earlier = sending.question?.kind === 'refused' ? [] : calls.filter(({ atMs }) => atMs <= first.atMs)
+  const known = new Set(earlier.map(keyOf))
   // The origin behind a cache is called at first, and again if the cache fails.
   const isOfCache = (key: string): boolean => traitsOf(first.protocol).dataIn === 'keys' && usual.cachedKeys.has(key)
   const isNew = (key: string): boolean => !known.has(key) && (!usual.keys.has(key) || isOfCache(key))

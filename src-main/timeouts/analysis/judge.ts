@@ -6,6 +6,7 @@ import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
 import type { Round, Target } from '@shared/run/records/round'
 import type { RunEnd } from '@shared/run/report'
+import type { TimeoutsSection } from '@shared/timeouts/settings'
 import type { CallTimeouts, LinkTimeouts, NotMeasured, Timeouts } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS } from '@shared/vocabulary/timeouts'
 import { traitsOf } from '@shared/protocols/protocols'
@@ -17,16 +18,26 @@ import { measureIdle } from './idle'
 import { nestCalls } from './nesting'
 import { type Survey, surveyRounds } from './survey'
 import { keyOf } from './traces'
+import { damageOnLink, measureUses } from './uses'
 import { mayBeCanceled } from './waits'
 
 const say = message.timeouts.notMeasured
 
-/** @param plan has `timeouts` */
-export function judgeTimeouts(plan: Plan, rounds: readonly Round[], end: RunEnd | undefined): Timeouts {
+/**
+ * @param plan has `timeouts`
+ * @param loadStartNs since the run's origin
+ */
+export function judgeTimeouts(
+  plan: Plan,
+  rounds: readonly Round[],
+  end: RunEnd | undefined,
+  loadStartNs = 0,
+): Timeouts {
   const section = plan.timeouts!
-  const survey = surveyRounds(section, rounds)
+  const survey = surveyRounds(section, rounds, loadStartNs)
+  const isBrief = section.ask === 'failures'
   const wanted = section.links ?? linkNames(plan.cluster)
-  const links = wanted.flatMap((link) => measureLink(link, survey, rounds, section.longestMs) ?? [])
+  const links = wanted.flatMap((link) => measureLink(link, survey, rounds, section) ?? [])
   const measured = { links, requests: nestCalls(survey, section.requests) }
   const waitsMs = links.flatMap(({ calls, idle }) => [
     ...calls.flatMap(({ waits }) => Object.values(waits).map(({ watched_ms }) => watched_ms)),
@@ -36,6 +47,8 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[], end: RunEnd 
   // Only the budget lets a run complete before its measurement has.
   const isOverBudget = !isComplete && end === 'COMPLETED'
   const early = isComplete ? null : isOverBudget ? say.overBudget(section.budgetMs) : say.endedEarly
+  // The most telling questions come first, and each fact holds without the others.
+  const isEnough = isBrief && isOverBudget && links.length > 0
   const [first, last] = [rounds[0], rounds.at(-1)]
   return {
     links,
@@ -44,24 +57,34 @@ export function judgeTimeouts(plan: Plan, rounds: readonly Round[], end: RunEnd 
     not_measured: [
       ...(early ? [{ sentence: early }] : []),
       ...failedRequests(section.requests, survey),
-      ...wanted.flatMap((link) => gapsOf(link, links, survey, isComplete).map((sentence) => ({ link, sentence }))),
+      ...wanted.flatMap((link) =>
+        gapsOf(link, links, survey, isComplete, isBrief).map((sentence) => ({ link, sentence })),
+      ),
     ],
+    ...(isBrief && { uses: measureUses(survey, wanted) }),
     ...(section.slow === null && isComplete && { advice: adviseOn(measured, plan) }),
-    inconclusive: wanted.length === 0 ? say.noLinks : links.length === 0 && !isOverBudget ? say.nothing : early,
+    inconclusive:
+      wanted.length === 0 ? say.noLinks : links.length === 0 && !isOverBudget ? say.nothing : isEnough ? null : early,
     longest_ms: section.longestMs,
     longest_wait_ms: Math.max(0, ...waitsMs),
     took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,
   }
 }
 
-function measureLink(link: string, survey: Survey, rounds: readonly Round[], longestMs: number): LinkTimeouts | null {
+function measureLink(
+  link: string,
+  survey: Survey,
+  rounds: readonly Round[],
+  section: TimeoutsSection,
+): LinkTimeouts | null {
+  const isBrief = section.ask === 'failures'
   const targets = survey.targets.filter((target) => target.link === link)
   const calls = targets.map((target) => measureCall(survey, target)).filter(hasFigures)
   const timeoutsMs = calls.flatMap(({ waits }) => (waits.answer ? [waits.answer.ms] : []))
-  if (timeoutsMs.length === 0 && !(calls.length > 0 && targets.every(({ noWait }) => noWait))) return null
+  if (timeoutsMs.length === 0 && !(calls.length > 0 && (isBrief || targets.every(({ noWait }) => noWait)))) return null
   const mostAfter = (kind: keyof CallTimeouts['after']): number | null =>
     Math.max(0, ...calls.map(({ after }) => after[kind]?.attempts ?? 0)) || null
-  const idle = measureIdle(rounds, link, longestMs)
+  const idle = isBrief ? null : measureIdle(rounds, link, section.longestMs)
   return {
     link,
     protocol: targets[0]!.protocol ?? null,
@@ -70,7 +93,7 @@ function measureLink(link: string, survey: Survey, rounds: readonly Round[], lon
     }),
     attempts: Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, mostAfter(kind)])) as LinkTimeouts['attempts'],
     ...(idle && { idle }),
-    calls,
+    calls: [...calls, ...damageOnLink(survey, link, calls)],
   }
 }
 
@@ -89,17 +112,21 @@ function failedRequests(names: readonly string[], { requests }: Survey): NotMeas
 }
 
 /** Says what a link lacks, and why. */
-function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey, isComplete: boolean): Message[] {
+function gapsOf(
+  link: string,
+  links: readonly LinkTimeouts[],
+  survey: Survey,
+  isComplete: boolean,
+  isBrief: boolean,
+): Message[] {
   const targets = survey.targets.filter((target) => target.link === link)
   if (targets.length === 0) return [isComplete ? say.unusedLink(link) : say.endedBefore(link)]
   const { calls = [], protocol, idle } = links.find((one) => one.link === link) ?? {}
-  const isTimed = (target: Target): boolean => calls.some((call) => keyOf(call) === keyOf(target) && showsOwnWait(call))
+  // A brief measurement doesn't ask for the timeout of a call that ends with its outer call.
+  const showsWait = (call: CallTimeouts): boolean => showsOwnWait(call) || (isBrief && call.waits.answer !== undefined)
+  const isTimed = (target: Target): boolean => calls.some((call) => keyOf(call) === keyOf(target) && showsWait(call))
   const isByRoute = traitsOf(protocol).callsApplication
-  const untimed = !calls.some(showsOwnWait)
-    ? targets.slice(0, 1)
-    : isByRoute
-      ? targets.filter((one) => !isTimed(one))
-      : []
+  const untimed = !calls.some(showsWait) ? targets.slice(0, 1) : isByRoute ? targets.filter((one) => !isTimed(one)) : []
   const surplus = survey.surplus.flatMap((target) => (target.link === link ? target.call! : []))
   const hasCrashed = survey.asked.some(
     ({ sending: { question }, exits, hits }) =>
@@ -110,7 +137,7 @@ function gapsOf(link: string, links: readonly LinkTimeouts[], survey: Survey, is
   return [
     ...untimed.map((target) => whyUntimed(target, survey, isComplete)),
     ...(calls.some(isUncounted) ? [say.uncounted(link)] : []),
-    ...(calls.length > 0 && !idle ? [say.noIdle(link)] : []),
+    ...(calls.length > 0 && !idle && !isBrief ? [say.noIdle(link)] : []),
     ...(hasCrashed ? [say.exitsWhenClosed(link, callerOf(link))] : []),
     ...(surplus.length > 0 ? [say.surplus(link, surplus.length)] : []),
   ]

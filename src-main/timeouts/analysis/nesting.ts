@@ -79,7 +79,7 @@ function fallbackRows(call: TracedCall, place: Place): NestedCall[] {
   const { survey, failed } = place
   const target = survey.targets.find((one) => keyOf(one) === keyOf(call))
   if (!target || target.request !== place.trace.sending.request || failed.includes(keyOf(call))) return []
-  const traces = [...answersTo(survey, target, 'reset'), ...answersTo(survey, target, 'error')]
+  const traces = (['reset', 'error', 'refused'] as const).flatMap((kind) => answersTo(survey, target, kind))
   const trace = traces.find((one) => one.fallbacks.length > 0)
   if (!trace) return []
   const own = trace.fallbacks

@@ -1,8 +1,9 @@
 /** Reads from a trace what a system has done when each attempt of a call failed, and whether it has finished. */
 import { traitsOf } from '@shared/protocols/protocols'
+import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { SeenAnswer } from '@shared/run/records/attempt'
 import type { Reaction, UserOutcome } from '@shared/timeouts/timeouts'
-import { isFailure } from '@shared/vocabulary/timeouts'
+import { showsReaction } from '@shared/vocabulary/timeouts'
 import type { Answered } from './survey'
 import {
   ancestorsOf,
@@ -24,6 +25,8 @@ export const QUIET_MS = 30
 const HITS_MAX = 250
 /** All attempts together may take this many times as long as a single wait. */
 const WAITS_MAX = 3
+/** how long a brief measurement awaits the first retry of a call for which nobody waits */
+const BRIEFLY_LATE_MS = 500
 
 /** Returns the attempts that the caller has made for the first call that it got. Outer retries begin further chains. */
 export function firstChain({ hits, sending }: Trace): TracedCall[] {
@@ -51,11 +54,12 @@ export function isOver(trace: Trace, patienceMs: number): boolean {
   const hasGoneOn = wentOnAfterMs(trace) !== null
   const silenceMs = untilMs - lastEventMs(trace)
   const isSkipped = isUnawaited(trace) && (kind === 'stall' || kind === 'trickle' || target.call === null)
-  if (!isFailure(kind) || root === null) {
+  if (!showsReaction(kind) || root === null) {
     const hasEnded = first.ending !== 'open' || ((hasGoneOn || isSkipped) && silenceMs > AT_ONCE_MS)
     return hasEnded || untilMs - first.atMs >= patienceMs
   }
-  if (isCapped(trace) || untilMs - first.atMs >= patienceMs * (kind === 'silence' ? WAITS_MAX : 1)) return true
+  if (isCapped(trace) || untilMs - first.atMs >= patienceMs * (kind === 'silence' && !sending.isBrief ? WAITS_MAX : 1))
+    return true
   if (last.ending === 'open' && !hasGoneOn && !isSkipped) return untilMs - last.atMs >= patienceMs
   const isWaiting = (call: TracedCall): boolean => awaitsAnswer(call) && !call.isWithheld && !hits.includes(call)
   if ([root, ...calls].some(isWaiting)) return silenceMs >= patienceMs
@@ -68,9 +72,12 @@ const isCapped = (trace: Trace): boolean => trace.hits.length >= HITS_MAX || fir
 function quietMs(trace: Trace): number {
   const last = trace.hits.at(-1)!
   const isDetached = trace.sending.question!.target.isLate || ancestorsOf(last).some((one) => one.ending === 'given-up')
-  if (isDetached) return Math.max(LATE_WITHIN_MS, 2.5 * (pausesOf(trace).at(-1) ?? 0))
+  if (isDetached) return lateRetryMs(trace)
   return last.ending === 'open' ? 2 * AT_ONCE_MS : QUIET_MS
 }
+
+const lateRetryMs = (trace: Trace): number =>
+  Math.max(trace.sending.isBrief ? BRIEFLY_LATE_MS : LATE_WITHIN_MS, 2.5 * (pausesOf(trace).at(-1) ?? 0))
 
 /** Whether each attempt was hit, and all of them were this request's own. */
 export function isWhole(trace: Trace): boolean {
@@ -82,7 +89,7 @@ export function isWhole(trace: Trace): boolean {
 
 /** @param isCanceling the caller is known to stop when its own caller leaves */
 export function readReaction(trace: Answered, usual: SeenAnswer | null, isCanceling: boolean): Reaction {
-  const { hits, sending, fallbacks, exits } = trace
+  const { hits, sending, fallbacks } = trace
   const chain = firstChain(trace)
   const isCounted = !sending.question!.target.hasLookalikes || chain.length === 1
   const outermost = fallbacks.filter(({ parent }) => !parent || !fallbacks.includes(parent))
@@ -96,9 +103,22 @@ export function readReaction(trace: Answered, usual: SeenAnswer | null, isCancel
     repeated_on: repeatedLinks(hits),
     ...(isCounted && mayActTwice(chain) && { may_act_twice: true }),
     fallbacks: [...new Map(outermost.map(({ link, call }) => [keyOf({ link, call }), { link, call }])).values()],
-    ...(trace.root && { user: userOutcome(trace, usual) }),
+    ...readEffects(trace, usual),
+  }
+}
+
+/** Returns what a failure has done to the user and to the services. */
+export function readEffects(
+  trace: Trace & Pick<Answered, 'exits' | 'period'>,
+  usual: SeenAnswer | null,
+): Partial<Reaction> {
+  const { sending, root, exits, period } = trace
+  return {
+    ...(root && { user: userOutcome(trace, usual, sending.isBrief) }),
     ...(exits.length > 0 && { exited: [...new Set(exits.map(({ service }) => service))] }),
     ...(sending.opensBreaker && { opens_breaker: true }),
+    ...(sending.lasts && exits.length === 0 && { lasts: sending.lasts }),
+    ...(period && { period }),
   }
 }
 
@@ -110,7 +130,7 @@ function whyCutShort(trace: Trace, chain: readonly TracedCall[], isCanceling: bo
   if (hasAnswered && !trace.sending.question!.target.isLate) return null
   if (isCanceling && ancestorsOf(chain[0]!).some(({ ending }) => ending === 'given-up')) return 'canceled'
   if (last.ending === 'open') return wentOnAfterMs(trace) === null ? 'still-waiting' : null
-  const isRecent = trace.untilMs - endOf(last) < Math.max(LATE_WITHIN_MS, 2.5 * (pausesOf(trace).at(-1) ?? 0))
+  const isRecent = trace.untilMs - endOf(last) < lateRetryMs(trace)
   return chain.length > 1 && isRecent && outerLeftMs(last) === null ? 'still-trying' : null
 }
 
@@ -142,11 +162,22 @@ function mayActTwice([first, second]: readonly TracedCall[]): boolean {
   return !hasSameKey && !traitsOf(first.protocol).idempotent?.test(first.call)
 }
 
-function userOutcome({ root, sending, untilMs }: Trace, usual: SeenAnswer | null): UserOutcome {
+/** @param isCompared the answer was compared with the usual ones, so that a wrong one is known */
+export function userOutcome(
+  { root, sending, untilMs }: Trace,
+  usual: SeenAnswer | null,
+  isCompared = false,
+): UserOutcome {
   const { answer, atMs } = sending
-  if (!answer || root!.ending !== 'answered') return { got: 'none', after_ms: Math.round(untilMs - atMs) }
+  if (!answer || root?.ending !== 'answered') return { got: 'none', after_ms: Math.round(untilMs - atMs) }
   const { outcome, status, shape, tookMs } = answer
   const isUsual = status === usual?.status && shape === usual?.shape
   const got = outcome !== 'ok' ? 'error' : isUsual ? 'usual' : 'other'
-  return { got, ...(status !== undefined && { status }), after_ms: Math.round(tookMs) }
+  const isWrong = isCompared && got === 'error' && isWrongAnswer(answer)
+  return {
+    got,
+    ...(status !== undefined && { status }),
+    after_ms: Math.round(tookMs),
+    ...(isWrong && { is_wrong: true }),
+  }
 }

@@ -4,7 +4,8 @@ import { isNamedAsCheck } from '@shared/run/figures/health-checks'
 import type { SeenAnswer } from '@shared/run/records/attempt'
 import type { Round, RoundCall, Target } from '@shared/run/records/round'
 import type { TimeoutsSection } from '@shared/timeouts/settings'
-import { isFailure } from '@shared/vocabulary/timeouts'
+import type { Reaction } from '@shared/timeouts/timeouts'
+import { showsReaction } from '@shared/vocabulary/timeouts'
 import { type Fallbacks, findFallbacks, type UsualKeys } from './fallbacks'
 import { backgroundTargets, chooseTargets, targetsBehind, targetsOfRequest } from './targets'
 import { keyOf, LATE_WITHIN_MS, type Trace, traceRound } from './traces'
@@ -17,6 +18,10 @@ export interface Survey {
   requests: ReadonlyMap<string, UsualRequest>
   /** the traces of the questions, oldest first */
   asked: Answered[]
+  /** the traces of the requests that were sent while a whole link failed, oldest first */
+  askedOfLinks: AnsweredOfLink[]
+  /** each call of each request without a fault */
+  seen: Target[]
   targets: Target[]
   /** the routes that are left out of links with too many */
   surplus: Target[]
@@ -27,6 +32,11 @@ export interface Answered extends Trace, Fallbacks {
   exits: Round['exits']
   /** it was withdrawn, or a process has exited before it had its answer */
   isVoid: boolean
+  period?: Reaction['period']
+}
+
+export interface AnsweredOfLink extends Trace, Pick<Answered, 'exits' | 'period'> {
+  round: Round
 }
 
 export interface UsualRequest extends UsualKeys {
@@ -46,7 +56,8 @@ function traceOnce(round: Round, background: ReadonlySet<string>): ReturnType<ty
   return traced.get(round)!.result
 }
 
-export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[]): Survey {
+/** @param loadStartNs since the run's origin */
+export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[], loadStartNs = 0): Survey {
   const idle = rounds.filter(({ purpose }) => purpose === 'idle').flatMap(({ calls }) => calls)
   const background = new Set(idle.map(keyOf))
   // A slow poll shows only in the long waits.
@@ -54,7 +65,9 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
   for (const call of slow) background.add(keyOf(call))
   const tracesOf = (purpose: Round['purpose']) =>
     rounds.flatMap((round) =>
-      round.purpose === purpose ? traceOnce(round, background).traces.map((trace) => ({ ...trace, round })) : [],
+      round.purpose === purpose
+        ? traceOnce(round, background).traces.map((trace) => placed(trace, round, loadStartNs))
+        : [],
     )
   const sent = Map.groupBy(tracesOf('usual'), ({ sending }) => sending.request!)
   const names = [...new Set([...section.requests, ...sent.keys()])]
@@ -85,10 +98,22 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[])
     ({ sending }) => sending.question!.kind === 'awaited' || sending.question!.kind === 'silence',
   )
   const unawaited = new Set(held.filter(isUnawaited).map(({ sending }) => keyOf(sending.question!.target)))
-  const targets = chosen.targets
-    .map(corrected)
-    .map((one) => (unawaited.has(keyOf(one)) && one.call !== null ? { ...one, isLate: true } : one))
-  return { background, requests, asked, targets, surplus: chosen.surplus }
+  const withLateness = (one: Target): Target =>
+    unawaited.has(keyOf(one)) && one.call !== null ? { ...one, isLate: true } : one
+  const targets = chosen.targets.map(corrected).map(withLateness)
+  const askedOfLinks = tracesOf('link').map((trace) => ({ ...trace, exits: trace.round.exits }))
+  return { background, requests, asked, askedOfLinks, seen: seen.map(withLateness), targets, surplus: chosen.surplus }
+}
+
+/** Adds its round to a trace, and its period if that is wanted. A process logs why it exits or keeps failing after the answer. */
+function placed(trace: Trace, round: Round, loadStartNs: number): Trace & Pick<AnsweredOfLink, 'round' | 'period'> {
+  const { atMs, isBrief, isAlone, lasts } = trace.sending
+  const endMs = isAlone
+    ? Math.max(round.tookMs + (lasts?.watched_ms ?? 0), ...round.exits.map((exit) => exit.atMs))
+    : trace.untilMs
+  const roundMs = (round.atNs - loadStartNs) / 1e6
+  const period = { from_ms: Math.floor(roundMs + atMs), to_ms: Math.ceil(roundMs + endMs) }
+  return { ...trace, round, ...(isBrief && { period }) }
 }
 
 /** Returns a function that marks a target if its name has turned out to be a poll's, or its request now makes it more often. */
@@ -110,7 +135,10 @@ function repeatedIn(round: Round, background: ReadonlySet<string>): RoundCall[] 
 }
 
 function answersIn(traces: readonly (Trace & { round: Round })[], requests: Survey['requests']): Answered[] {
-  const failures = traces.filter(({ sending }) => isFailure(sending.question!.kind) && !sending.isWithdrawn)
+  const failures = traces.filter(
+    ({ sending: { question, isBrief, isWithdrawn } }) =>
+      (showsReaction(question!.kind) || (isBrief && question!.kind === 'refused')) && !isWithdrawn,
+  )
   const byTarget = Map.groupBy(failures, ({ sending }) => keyOf(sending.question!.target))
   return traces.map((trace) => {
     const { sending, round } = trace

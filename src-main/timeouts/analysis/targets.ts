@@ -31,7 +31,7 @@ export function targetsOfRequest(request: string, traces: readonly Trace[], back
 /** Returns the fallbacks that a failure has shown. */
 export function targetsBehind(trace: Trace & Fallbacks): Target[] {
   const { kind, target } = trace.sending.question!
-  if ((kind !== 'reset' && kind !== 'error') || target.behind.length >= BEHIND_MAX) return []
+  if ((kind !== 'reset' && kind !== 'error' && kind !== 'refused') || target.behind.length >= BEHIND_MAX) return []
   const { link, call, nth, protocol } = target
   const behind = [...target.behind, { link, call, nth, ...(protocol && { protocol }), failure: kind }]
   const answered = trace.fallbacks.filter(({ ending }) => ending === 'answered')
@@ -41,6 +41,10 @@ export function targetsBehind(trace: Trace & Fallbacks): Target[] {
     behind,
   }))
 }
+
+/** Returns the links that have to refuse connections, so that a request gets to this fallback. */
+export const refusedBefore = ({ behind }: Target): string[] =>
+  behind.flatMap(({ link, failure }) => (failure === 'refused' ? link : []))
 
 /** @param groups the calls of one name in each of these traces */
 function targetOf(traces: readonly Trace[], groups: readonly TracedCall[][]): Target {

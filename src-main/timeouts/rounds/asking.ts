@@ -1,7 +1,7 @@
 /** Asks questions in rounds. A question that has got in the way of another one is asked again, alone if need be. */
 import { traitsOf } from '@shared/protocols/protocols'
 import type { Question, Target } from '@shared/run/records/round'
-import { isFailure } from '@shared/vocabulary/timeouts'
+import { showsReaction } from '@shared/vocabulary/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
 import { isKeptBusy } from '../analysis/idle'
 import { isWhole, QUIET_MS } from '../analysis/reactions'
@@ -17,6 +17,7 @@ import {
   TOLERANCE,
   wentOnAfterMs,
 } from '../analysis/waits'
+import type { Aftermath } from './aftermath'
 import type { Bench } from './bench'
 import { BLOCKED_AFTER_MS, type Launched, Launcher, needsControl, type Pending } from './launcher'
 import type { LiveRound } from './live-round'
@@ -38,7 +39,11 @@ export class Asking {
   /** the keys of the calls that no request has made when they were to be hit */
   private readonly missed = new Set<string>()
 
-  constructor(private readonly bench: Bench) {}
+  /** @param aftermath takes over the recovery after each round, and looks for damage that lasts */
+  constructor(
+    private readonly bench: Bench,
+    private readonly aftermath?: Aftermath,
+  ) {}
 
   /**
    * Resolves when each question has its answer or was dropped, and the system works again.
@@ -47,15 +52,25 @@ export class Asking {
   async askAll(questions: readonly Pending[], watchesIdle = false): Promise<void> {
     const { bench } = this
     let open = [...questions]
+    let hasAskedAlone = false
     while (!bench.isOver) {
       open = open.filter((one) => this.isWorthAsking(one))
       const together = open.filter(({ isAlone }) => !isAlone)
       const isIdleDue = watchesIdle && !this.hasWatchedIdle && (together.length > 0 || open.length === 0)
       const chosen = together.length > 0 || isIdleDue ? together : open.slice(0, 1)
       if (chosen.length === 0 && !isIdleDue) return
-      const again = await this.ask(chosen, isIdleDue)
+      const isOneOfMany = together.length === 0 && (open.length > 1 || hasAskedAlone)
+      hasAskedAlone ||= together.length === 0
+      const again = await this.ask(bench.isBrief ? this.shortened(chosen, isOneOfMany) : chosen, isIdleDue)
       open = [...again, ...open.filter((one) => !chosen.includes(one))]
     }
+  }
+
+  /** Questions that each need a round of their own wait half as long, and none waits beyond the budget. */
+  private shortened(chosen: readonly Pending[], isOneOfMany: boolean): Pending[] {
+    const { bench } = this
+    const mostMs = Math.min(bench.leftMs, isOneOfMany ? bench.shortWaitMs : Infinity)
+    return chosen.map((one) => ({ ...one, patienceMs: Math.min(one.patienceMs, mostMs) }))
   }
 
   private isWorthAsking({ question: { target }, isAlone, isOptional }: Pending): boolean {
@@ -68,7 +83,7 @@ export class Asking {
     const requests = await this.prepare(chosen, watchesIdle)
     using round = await bench.open('questions')
     bench.takeCrashed()
-    if (chosen.some(({ question: { kind } }) => !isFailure(kind) && kind !== 'leave')) await round.hideGiveUps(true)
+    if (chosen.some(({ question: { kind } }) => !showsReaction(kind) && kind !== 'leave')) await round.hideGiveUps(true)
     const launcher = new Launcher(bench, round, requests)
     for (const pending of chosen) await launcher.launch(pending)
     const { launched, deferred, missed } = launcher
@@ -94,7 +109,8 @@ export class Asking {
       ...(watchesIdle ? bench.section.requests.filter(isWorking) : []),
     ]
     // The requests that others need may fill a cache, and a restart may end their sessions. So both orders are tried.
-    const cached = chosen.filter(({ question }) => question.target.isCached)
+    // A call that has not come may be behind a cache that has filled up meanwhile.
+    const cached = chosen.filter(({ question, misses }) => question.target.isCached || (bench.isBrief && misses))
     const emptyCaches = (): Promise<void> => bench.restart(cached.map(({ question }) => question.target))
     const restartsFirst = cached.some(({ misses }) => misses)
     if (restartsFirst) await emptyCaches()
@@ -135,17 +151,17 @@ export class Asking {
     bench.keep(round)
     if (!isCalm) await bench.restart(targets, true)
     const reconnecting = launched.find(({ pending }) => mayStayDisconnected(pending.question))
-    const { leftOut, hasRestarted } = await bench.recover(targets, reconnecting && RECONNECTS_WITHIN_MS)
+    const watchedMs = bench.isBrief ? Math.min(bench.section.longestMs, RECONNECTS_WITHIN_MS) : RECONNECTS_WITHIN_MS
+    const { leftOut, hasRestarted } = await (this.aftermath?.recover(round, targets, reconnecting && watchedMs) ??
+      bench.recover(targets, reconnecting && (() => watchedMs)))
     // A call that a restart doesn't bring back either says nothing about the connection.
     const isBack = reconnecting && (!hasRestarted || (await bench.comesAgain(reconnecting.pending.question.target)))
-    // A process may exit a moment after its answer.
     const crashed = bench.takeCrashed()
-    if (round.exits.length === 0 && !round.wasCutOff && chosen[0]?.isAlone)
-      round.exits.push(...crashed.map((service) => ({ service, atMs: round.nowMs() })))
+    if (chosen[0]?.isAlone) round.addLateExits(crashed)
     if (crashed.length === 0 && isCalm) {
       markBreakers(round, launched, leftOut)
-      if (isBack && !bench.halt.reason)
-        round.sendings[reconnecting.index]!.reconnect = { isSeen: !hasRestarted, watchedMs: RECONNECTS_WITHIN_MS }
+      if (isBack && !(bench.isBrief ? bench.isOver : bench.halt.reason))
+        round.sendings[reconnecting.index]!.reconnect = { isSeen: !hasRestarted, watchedMs }
     }
     bench.save()
   }
@@ -181,7 +197,8 @@ function markBreakers(round: LiveRound, launched: readonly Launched[], leftOut: 
   const isLeftOut = (target: Target): boolean =>
     traitsOf(target.protocol).callsApplication && !target.hasLookalikes && leftOut.has(keyOf(target))
   for (const { pending, index } of launched)
-    if (pending.isAlone && isLeftOut(pending.question.target)) round.sendings[index]!.opensBreaker = true
+    if (pending.isAlone && isLeftOut(pending.question.target) && !round.sendings[index]!.lasts)
+      round.sendings[index]!.opensBreaker = true
 }
 
 /** Returns the questions that had a round of their own, and get another because their hit can't be dated. */

@@ -11,7 +11,9 @@ import { Nodes, type Waiting } from '../../call-by-call/attempts/nodes'
 import { createSender, prepareRequest } from '../../call-by-call/attempts/requests'
 import type { Cluster } from '../../cluster/cluster'
 import { withoutSecrets } from '../../lab/processes/logs'
+import { LEARNED_MIN } from '../../load/named/form'
 import type { HeldRequest, NamedSender } from '../../load/named/sender'
+import { UsualAnswers } from '../../load/named/usual-answers'
 import { QUIET_MS } from '../analysis/reactions'
 import { type Survey, surveyRounds } from '../analysis/survey'
 import { awaitsAnswer, keyOf, LATE_WITHIN_MS, lastEventMs, type Trace } from '../analysis/traces'
@@ -28,7 +30,7 @@ const LATE_CALLS_MS = 250
 /** A request without a fault that takes longer has failed. */
 const ANSWER_WITHIN_MS = 15_000
 /** A system gets this long to recover by itself. Then the callers are restarted, and it gets the longer time. */
-const [BY_ITSELF_MS, AFTER_RESTART_MS] = [3_000, 15_000]
+export const [BY_ITSELF_MS, AFTER_RESTART_MS] = [3_000, 15_000]
 const [AGAIN_AFTER_MS, AGAIN_AFTER_MS_MAX] = [50, 500]
 
 export interface BenchListener {
@@ -42,7 +44,20 @@ export interface Recovery {
   /** the keys of the calls that were left out at first */
   leftOut: Set<string>
   hasRestarted: boolean
+  /** by name: the requests that have failed until a restart, and have worked after it */
+  cured: Map<string, Watch>
 }
+
+/** What a request without a fault has done when it was sent again and again. */
+export interface Watch {
+  works: boolean
+  /** of its last sending, or of the request that it needs if that has failed */
+  last: Trace
+  watchedMs: number
+}
+
+/** Returns for how long a request is sent again, given what its latest sending has done. */
+export type Patience = (last: Trace) => number
 
 export class Bench implements RoundContext {
   readonly section: TimeoutsSection
@@ -51,7 +66,11 @@ export class Bench implements RoundContext {
   /** the requests that have stopped working, so that nothing more is asked with them */
   readonly broken = new Set<string>()
   readonly rounds: Round[] = []
+  /** whether it asks only about failures, as in a check-up. That saves time wherever it can */
+  readonly isBrief: boolean
+  private readonly usualAnswers = new UsualAnswers()
   private readonly sender: NamedSender
+  private lastPlain: Trace | null = null
   private savedCount = 0
   private surveyed: Survey | null = null
   private background: ReadonlySet<string> = new Set()
@@ -65,15 +84,26 @@ export class Bench implements RoundContext {
     readonly listener: BenchListener,
   ) {
     this.section = plan.timeouts!
+    this.isBrief = this.section.ask === 'failures'
     this.nodes = new Nodes(cluster, halt)
     this.names = new CallNames((text) => withoutSecrets(cluster.lab.credentials.scrub(text)))
-    this.sender = createSender(plan, cluster)
+    this.sender = createSender(plan, cluster, this.isBrief ? this.usualAnswers : undefined)
     this.endMs = performance.now() + this.section.budgetMs
   }
 
   /** Whether no further round may begin. */
   get isOver(): boolean {
-    return this.halt.reason !== null || performance.now() > this.endMs
+    return this.halt.reason !== null || this.leftMs < (this.isBrief ? this.shortWaitMs : 0)
+  }
+
+  /** what is left of the budget */
+  get leftMs(): number {
+    return this.endMs - performance.now()
+  }
+
+  /** how long a brief measurement waits for what can't overlap with other waits */
+  get shortWaitMs(): number {
+    return this.section.longestMs / 2
   }
 
   get survey(): Survey {
@@ -83,6 +113,7 @@ export class Bench implements RoundContext {
   }
 
   async open(purpose: Round['purpose']): Promise<LiveRound> {
+    if (purpose === 'questions' || purpose === 'link') this.usualAnswers.noteFault(purpose, true)
     await this.nodes.bringBack()
     return LiveRound.open(this, purpose, this.background)
   }
@@ -99,6 +130,7 @@ export class Bench implements RoundContext {
   save(): void {
     for (const round of this.rounds.slice(this.savedCount)) this.listener.round(round)
     this.savedCount = this.rounds.length
+    if (this.isBrief) this.surveyed = null // the recovery may have marked them
   }
 
   /** Returns the services that have exited by themselves, and were started again, since the last call. */
@@ -132,10 +164,11 @@ export class Bench implements RoundContext {
   /** Sends a request a few times without a fault. */
   async learn(name: string): Promise<void> {
     this.listener.step(message.attempts.run.plain(name))
-    const lateMs = this.plan.cluster.services.some(({ isWorker }) => isWorker) ? LATE_WITHIN_MS : LATE_CALLS_MS
+    const hasWorkers = this.plan.cluster.services.some(({ isWorker }) => isWorker)
+    const lateMs = hasWorkers ? (this.isBrief ? IDLE_MS : LATE_WITHIN_MS) : LATE_CALLS_MS
     const isRead = this.plan.workload.requests.some((one) => one.name === name && one.isRead)
     let expected: string[] | null = null
-    for (let left = USUAL_SENDINGS; left > 0 && !this.isOver; left--) {
+    for (let left = this.isBrief ? LEARNED_MIN : USUAL_SENDINGS; left > 0 && !this.isOver; left--) {
       const request = await this.prepare(name, 'usual')
       if (!request) return
       const trace: Trace = await this.sendPlain(request, 'usual', expected, isRead ? LATE_CALLS_MS : lateMs)
@@ -174,53 +207,83 @@ export class Bench implements RoundContext {
 
   /**
    * Sends the requests of these calls without a fault until they work as before, and restarts the callers if they don't.
-   * @param byItselfMs the time until that restart
+   * @param byItself the time until that restart
+   * @param needsCalls false = a good answer is enough
    */
-  async recover(targets: readonly Target[], byItselfMs = BY_ITSELF_MS): Promise<Recovery> {
+  async recover(
+    targets: readonly Target[],
+    byItself: Patience = () => BY_ITSELF_MS,
+    needsCalls = true,
+  ): Promise<Recovery> {
     const leftOut = new Set<string>()
+    const cured = new Map<string, Watch>()
     let hasRestarted = false
     for (const [name, own] of Map.groupBy(targets, ({ request }) => request)) {
       if (name === null || this.broken.has(name)) continue
       // A good answer is not enough: behind an open breaker, a fallback may give it.
-      const keys = own.flatMap((target) => (target.isCached ? [] : keyOf(target.behind[0] ?? target)))
-      if (await this.untilWorking(name, keys, byItselfMs, leftOut)) continue
+      const keys = own.flatMap((target) => (target.isCached || !needsCalls ? [] : keyOf(target.behind[0] ?? target)))
+      const watch = await this.untilWorking(name, keys, byItself, leftOut)
+      if (watch.works) continue
       hasRestarted = true
       await this.restart(own, true)
-      if ((await this.untilWorking(name, [], AFTER_RESTART_MS)) || this.halt.reason) continue
+      const { works } = await this.untilWorking(name, [], () => this.afterRestartMs)
+      if (works && watch.last.sending.answer?.outcome !== 'ok') cured.set(name, watch)
+      if (works || this.halt.reason || (this.isBrief && this.isOver)) continue
       this.broken.add(name)
       this.listener.note(say.broken(name))
     }
-    return { leftOut, hasRestarted }
+    return { leftOut, hasRestarted, cured }
   }
 
   /** Whether the request of a call makes it again, after a restart. */
   async comesAgain(target: Target): Promise<boolean> {
-    return !this.broken.has(target.request!) && this.untilWorking(target.request!, [keyOf(target)], AFTER_RESTART_MS)
+    if (this.broken.has(target.request!)) return false
+    return (await this.untilWorking(target.request!, [keyOf(target)], () => this.afterRestartMs)).works
   }
 
   /** Restarts the services that make these calls, or the calls that lead to them. */
   async restart(targets: readonly Target[], isRemedy = false): Promise<void> {
     if (this.halt.reason) return
-    const nodes = this.nodes.callersOf(targets.flatMap((target) => [target, ...target.outer].map(({ link }) => link)))
+    const nodes = this.callersOf(targets)
     if (nodes.length > 0 && isRemedy) this.listener.step(say.restarting(nodes))
     for (const node of nodes) void this.nodes.kill(node)
     await this.nodes.bringBack()
   }
 
-  private async untilWorking(name: string, keys: string[], withinMs: number, leftOut?: Set<string>): Promise<boolean> {
-    const endMs = performance.now() + withinMs
+  /** Returns how long `restart` is likely to take. */
+  restartMs(targets: readonly Target[]): number {
+    const lives = this.callersOf(targets).map((id) => this.cluster.node(id).lives.list.at(-1)!)
+    return Math.max(0, ...lives.map(({ startedNs, readyNs }) => ((readyNs ?? startedNs) - startedNs) / 1e6))
+  }
+
+  /**
+   * Sends a request without a fault until it gets a good answer, and makes the calls with these keys.
+   * @param leftOut gets the keys of those that a sending has not made
+   */
+  async untilWorking(name: string, keys: string[], patience: Patience, leftOut?: Set<string>): Promise<Watch> {
+    const beganMs = performance.now()
+    const result = (works: boolean): Watch => ({ works, last: this.lastPlain!, watchedMs: performance.now() - beganMs })
     for (let waitMs = AGAIN_AFTER_MS; !this.halt.reason; waitMs = Math.min(2 * waitMs, AGAIN_AFTER_MS_MAX)) {
       const request = await this.prepare(name)
       const expected = this.lateKeysOf(name).filter((key) => keys.includes(key))
       const { sending, calls } = (request && (await this.sendPlain(request, 'aside', expected))) ?? {}
       const lacking = keys.filter((key) => !calls?.some((call) => keyOf(call) === key))
-      if (sending?.answer?.outcome === 'ok' && lacking.length === 0) return true
+      if (sending?.answer?.outcome === 'ok' && lacking.length === 0) return result(true)
       if (sending?.answer) for (const key of lacking) leftOut?.add(key)
       if (sending?.answer?.outcome !== 'ok') this.sender.forget({ keepsSetup: false }) // a restart may have ended the session
+      const endMs = Math.min(beganMs + patience(this.lastPlain!), this.isBrief ? this.endMs : Infinity)
       if (performance.now() + waitMs > endMs) break
       await this.halt.orAfter(waitMs)
     }
-    return false
+    return result(false)
+  }
+
+  private get afterRestartMs(): number {
+    return this.isBrief ? Math.max(BY_ITSELF_MS, this.shortWaitMs) : AFTER_RESTART_MS
+  }
+
+  private callersOf(targets: readonly Target[]): string[] {
+    return this.nodes.callersOf(targets.flatMap((target) => [target, ...target.outer].map(({ link }) => link)))
   }
 
   /** Returns the keys of the calls that a request causes, and for which nobody waits. */
@@ -244,7 +307,11 @@ export class Bench implements RoundContext {
   ): Promise<Trace> {
     using round = await this.open(purpose)
     round.send(request)
-    await round.until(() => round.isAnswered(0), ANSWER_WITHIN_MS)
+    const usualMs =
+      this.isBrief && purpose === 'aside' ? this.survey.requests.get(request.name)?.answer?.tookMs : undefined
+    const withinMs =
+      usualMs === undefined ? ANSWER_WITHIN_MS : Math.min(this.section.longestMs, Math.max(0, this.leftMs))
+    await round.until(() => round.isAnswered(0), withinMs + 2 * (usualMs ?? 0))
     const isComplete = (): boolean => {
       const { calls } = round.traces[0]!
       const hasCome = (key: string): boolean => calls.some((call) => keyOf(call) === key)
@@ -256,8 +323,7 @@ export class Bench implements RoundContext {
     if (!(await round.until(isComplete, lateMs)) && !this.halt.reason && lateMs < LATE_WITHIN_MS && hasPublished())
       await round.until(isComplete, LATE_WITHIN_MS - lateMs)
     this.keep(round)
-    return (
-      round.traces[0] ?? { sending: round.sendings[0]!, root: null, calls: [], hits: [], untilMs: 0, isMixed: false }
-    )
+    const none = { sending: round.sendings[0]!, root: null, calls: [], hits: [], untilMs: 0, isMixed: false }
+    return (this.lastPlain = round.traces[0] ?? none)
   }
 }

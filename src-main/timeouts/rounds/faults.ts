@@ -22,6 +22,10 @@ export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Faul
       return transientError && { fault: errorFault, values: { error: transientError } }
     case 'throttled':
       return hasStatuses ? { fault: 'http-error', values: { status: 429, retryAfter: RETRY_AFTER_MS } } : null
+    case 'cut':
+      return namedBy && { fault: 'cut-answer' }
+    case 'garbled':
+      return hasStatuses ? { fault: 'lost-answer', values: { as: '200' } } : null
     case 'stall':
       return namedBy && { fault: 'stalled-answer' }
     case 'trickle':
@@ -46,7 +50,7 @@ export function faultFor(kind: QuestionKind, protocol: Target['protocol']): Faul
  * index, and the others lead to a fallback.
  */
 export function armedFaults(
-  { kind, target, slow }: Question,
+  { kind, target, slow, isOfLink }: Question,
   index: number,
   repeats: HookSetting['repeats'],
   names: CallNames,
@@ -57,19 +61,17 @@ export function armedFaults(
     words: [...names.words],
     nth,
   })
-  const before = target.behind.map((call, at): ArmedFault => ({
-    id: `${index}.${at}`,
-    ...on(call),
-    ...faultFor(call.failure, call.protocol)!,
-    repeats: 'always',
-  }))
+  const before = target.behind.flatMap((call, at): ArmedFault[] => {
+    const fault = faultFor(call.failure, call.protocol)
+    return fault ? [{ id: `${index}.${at}`, ...on(call), ...fault, repeats: 'always' }] : []
+  })
   const own = faultFor(kind, target.protocol)
   return own
     ? [
         ...before,
         {
           id: String(index),
-          ...on(target),
+          ...(isOfLink ? { link: target.link, nth: 1 } : on(target)),
           ...own,
           ...(slow && { values: { ms: slow.delayMs } }),
           ...(repeats && { repeats }),

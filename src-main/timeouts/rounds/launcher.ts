@@ -4,9 +4,10 @@
  */
 import { callerOf } from '@shared/call-by-call/settings'
 import type { Question } from '@shared/run/records/round'
-import { isFailure, isLinkWait } from '@shared/vocabulary/timeouts'
+import { isLinkWait, showsReaction } from '@shared/vocabulary/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
 import { isOver } from '../analysis/reactions'
+import { refusedBefore } from '../analysis/targets'
 import { endOf, keyOf, LATE_WITHIN_MS, type TracedCall } from '../analysis/traces'
 import { AT_ONCE_MS } from '../analysis/waits'
 import type { Bench } from './bench'
@@ -14,6 +15,7 @@ import type { LiveRound } from './live-round'
 
 /** A request that gets nowhere for this long, beyond a multiple of its usual time, is blocked by a held call. */
 export const BLOCKED_AFTER_MS = 2_000
+const BRIEFLY_BLOCKED_AFTER_MS = 1_000
 const BLOCKED_AFTER_TIMES = 5
 /** After this many requests were blocked, the system's workers are used up, and the round takes no further ones. */
 const BLOCKED_MAX = 2
@@ -140,9 +142,12 @@ export class Launcher {
    * closes only those that a new call could use.
    */
   private needsBusyConnection({ kind, target }: Question): boolean {
-    if (!isLinkWait(kind)) return false
+    const links = [...(isLinkWait(kind) ? [target.link] : []), ...refusedBefore(target)]
     const isInTheWay = ({ link, ending, stream, isPushed }: TracedCall): boolean =>
-      link === target.link && ending === 'open' && !isPushed && (kind !== 'connect' || stream !== undefined)
+      links.includes(link) &&
+      ending === 'open' &&
+      !isPushed &&
+      (kind !== 'connect' || link !== target.link || stream !== undefined)
     return this.launched.some(({ index }) => this.round.traces[index]!.calls.some(isInTheWay))
   }
 
@@ -162,10 +167,10 @@ export class Launcher {
   private async send({ question, isAlone, patienceMs }: Pending, request: HeldRequest | null): Promise<number> {
     const { bench, round } = this
     const { kind, target, isRetried } = question
-    const hitsRetries = isFailure(kind) && request !== null && !target.noWait && (isAlone || isRetried)
+    const hitsRetries = showsReaction(kind) && request !== null && !target.noWait && (isAlone || isRetried)
     if (kind === 'connect' && isAlone) await round.watch(POOL_CHECKS_AFTER_MS)
     const index = await round.ask(question, request, hitsRetries ? (isAlone ? 'always' : 'after-give-up') : undefined)
-    Object.assign(round.sendings[index]!, { patienceMs }, isAlone && { isAlone })
+    Object.assign(round.sendings[index]!, { patienceMs }, isAlone && { isAlone }, bench.isBrief && { isBrief: true })
     const lateMs = target.isLate ? LATE_WITHIN_MS : AT_ONCE_MS
     const isDecided = (): boolean => {
       const { hits, root, untilMs } = round.traces[index]!
@@ -225,6 +230,7 @@ export class Launcher {
   }
 
   private blockedAfterMs(request: string): number {
-    return BLOCKED_AFTER_MS + BLOCKED_AFTER_TIMES * this.usualMs(request)
+    const leastMs = this.bench.isBrief ? BRIEFLY_BLOCKED_AFTER_MS : BLOCKED_AFTER_MS
+    return leastMs + BLOCKED_AFTER_TIMES * this.usualMs(request)
   }
 }

@@ -10,6 +10,7 @@ import { rounded } from '../../call-by-call/attempts/seen-calls'
 import { CallWatch } from '../../cluster/call-watch'
 import type { Cluster } from '../../cluster/cluster'
 import type { HeldRequest } from '../../load/named/sender'
+import { refusedBefore } from '../analysis/targets'
 import { keyOf, lastEventMs, type Trace, traceRound } from '../analysis/traces'
 import { armedFaults } from './faults'
 import { UnreachableLinks } from './unreachable-links'
@@ -94,6 +95,7 @@ export class LiveRound implements Disposable {
     )
     if (question.kind === 'connect') await this.unreachable.add(question.target, index)
     if (question.kind === 'refused') await this.unreachable.refuse(question.target.link)
+    for (const link of refusedBefore(question.target)) await this.unreachable.refuse(link)
     const atMs = this.nowMs()
     await this.taps.arm(faults)
     return this.begin(request, { atMs: request ? this.nowMs() : atMs, question })
@@ -103,6 +105,7 @@ export class LiveRound implements Disposable {
   async disarmBefore(index: number): Promise<void> {
     const ids = this.armed.get(index)!.filter((id) => id !== String(index))
     if (ids.length > 0) await this.taps.disarm(ids)
+    for (const link of refusedBefore(this.sendings[index]!.question!.target)) await this.unreachable.accept(link)
   }
 
   makeDead(link: string): Promise<void> {
@@ -136,6 +139,12 @@ export class LiveRound implements Disposable {
     await this.unreachable.restore()
     await this.taps.disarm()
     await this.hideGiveUps(false)
+  }
+
+  /** Adds the services that have exited a moment after their answer. */
+  addLateExits(services: readonly string[]): void {
+    if (this.exits.length === 0 && !this.wasCutOff)
+      this.exits.push(...services.map((service) => ({ service, atMs: this.nowMs() })))
   }
 
   hideGiveUps(hidesGiveUps: boolean): Promise<void> {

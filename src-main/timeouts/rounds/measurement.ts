@@ -10,16 +10,17 @@ import { keyOf, LATE_WITHIN_MS } from '../analysis/traces'
 import { AT_ONCE_MS, isLonger, TOLERANCE } from '../analysis/waits'
 import { Asking } from './asking'
 import type { Bench } from './bench'
+import { FailureQuestions } from './failures'
 import { faultFor } from './faults'
 import { proveSettings, type Settings } from './proof'
 import {
   firstOfEachLink,
   inSafeOrder,
   isByRoute,
-  isWanted,
   linksAfterFailure,
   type Measured,
   measuredCalls,
+  nextToFail,
   otherWaitQuestions,
   pendingOf,
   timedCalls,
@@ -54,13 +55,17 @@ export class Measurement {
     await bench.cluster.relay.tellAll({ type: 'time', hidesGiveUps: false })
     try {
       await this.learn()
-      await this.askAboutFailures()
-      await (bench.section.slow === null ? this.askAboutWaits() : this.askAboutBothCosts())
+      await (bench.isBrief ? new FailureQuestions(bench, this.environment).askAll() : this.askAboutFigures())
       if (!bench.isOver) await bench.markEnd()
       else if (!bench.halt.reason) bench.listener.note(say.budgetUsed)
     } finally {
       bench.save()
     }
+  }
+
+  private async askAboutFigures(): Promise<void> {
+    await this.askAboutFailures()
+    await (this.bench.section.slow === null ? this.askAboutWaits() : this.askAboutBothCosts())
   }
 
   private async askAboutWaits(): Promise<void> {
@@ -82,19 +87,10 @@ export class Measurement {
     bench.save()
   }
 
-  /** A failure can reveal a fallback, which is then a target too. So all links are broken, also those that aren't wanted. */
   private async askAboutFailures(): Promise<void> {
     const { bench } = this
     const done = new Set<string>()
-    const nextTarget = (): Target | undefined => {
-      const { targets } = bench.survey
-      const isLacking = bench.section.links?.some((link) => !targets.some((one) => one.link === link && !one.isCached))
-      const open = targets.filter(
-        (one) => one.request !== null && !done.has(keyOf(one)) && (isLacking || isWanted(bench, one)),
-      )
-      return open.find(({ isCached }) => !isCached) ?? open[0]
-    }
-    for (let target; !bench.isOver && (target = nextTarget());) {
+    for (let target; !bench.isOver && (target = nextToFail(bench, done));) {
       done.add(keyOf(target))
       // Some callers repeat a call only if it has failed on a connection that they have used before.
       if (!target.isCached) await bench.recover([target])

@@ -5,6 +5,7 @@ import type { CallTimeouts } from '@shared/timeouts/timeouts'
 import type { QuestionKind } from '@shared/vocabulary/timeouts'
 import { platform } from '../../lab/platform'
 import { answersTo, measureCall } from '../analysis/calls'
+import { refusedBefore } from '../analysis/targets'
 import { keyOf } from '../analysis/traces'
 import type { Bench } from './bench'
 import { faultFor } from './faults'
@@ -21,6 +22,19 @@ export type Measured = { target: Target; call: CallTimeouts }
 export function isWanted(bench: Bench, { link, call }: Target): boolean {
   const { links, slow } = bench.section
   return (links?.includes(link) ?? true) && (slow === null || slow === call)
+}
+
+/**
+ * Returns a call of a request whose key is not among these. A failure can reveal a fallback, which is then a target too.
+ * So while a link that is wanted has no target, the calls on all links count.
+ */
+export function nextToFail(bench: Bench, done: ReadonlySet<string>): Target | undefined {
+  const { targets } = bench.survey
+  const isLacking = bench.section.links?.some((link) => !targets.some((one) => one.link === link && !one.isCached))
+  const open = targets.filter(
+    (one) => one.request !== null && !done.has(keyOf(one)) && (isLacking || isWanted(bench, one)),
+  )
+  return open.find(({ isCached }) => !isCached) ?? open[0]
 }
 
 /** Returns the calls that wait for an answer. */
@@ -62,7 +76,7 @@ function linksOf(bench: Bench, target: Target): string[] {
 }
 
 /** A call without a timeout is flagged already, so its other waits get no round of their own. Others get a short one. */
-function otherWait(bench: Bench, measured: Measured, kind: QuestionKind): Pending {
+export function otherWait(bench: Bench, measured: Measured, kind: QuestionKind): Pending {
   const { ms, seen } = measured.call.waits.answer!
   const pending = pendingOf(bench, measured, kind)
   const shortMs = Math.max(ALONE_TIMES * (ms ?? Infinity), pending.patienceMs / ALONE_TIMES, TRICKLE_MS_MIN)
@@ -78,12 +92,6 @@ export async function otherWaitQuestions(bench: Bench): Promise<Pending[]> {
   // The long waits may have shown polls that are too slow for the start.
   const slowPolls = measuredCalls(bench).filter(({ target }) => target.request === null && !isAsked(target))
   const canceled = timed.filter(({ call }) => call.waits.answer!.seen === 'canceled')
-  const hasBody = ({ target, call }: Measured): boolean =>
-    faultFor('stall', target.protocol) !== null &&
-    target.kind !== 'delivery' &&
-    !target.isMessage &&
-    // A stall without an end would keep the one connection from the questions about it.
-    !(target.hasStream && call.waits.answer!.seen === 'still-waiting')
   // Keepalive matters only where no timeout ends the wait.
   const endless = timed.filter(
     ({ target, call }) => traitsOf(target.protocol).pingsBesideCalls && call.waits.answer!.seen === 'still-waiting',
@@ -106,13 +114,20 @@ export async function otherWaitQuestions(bench: Bench): Promise<Pending[]> {
   ]
 }
 
+export const hasBody = ({ target, call }: Measured): boolean =>
+  faultFor('stall', target.protocol) !== null &&
+  target.kind !== 'delivery' &&
+  !target.isMessage &&
+  // A stall without an end would keep the one connection from the questions about it.
+  !(target.hasStream && call.waits.answer!.seen === 'still-waiting')
+
 /** Returns the other links that the request of a call goes on to when that has failed. */
 export function linksAfterFailure(bench: Bench, target: Target): string[] {
   const { calls = [], hits = [] } = answersTo(bench.survey, target, 'reset')[0] ?? {}
   return calls.flatMap(({ atMs, link }) => (atMs > hits[0]!.atMs && link !== target.link ? link : []))
 }
 
-async function connectQuestions(bench: Bench, timed: readonly Measured[]): Promise<Pending[]> {
+export async function connectQuestions(bench: Bench, timed: readonly Measured[]): Promise<Pending[]> {
   const { cluster } = bench
   const questions: Pending[] = []
   if (!platform.canHangConnections) return questions
@@ -138,9 +153,15 @@ export const firstOfEachLink = (calls: readonly Measured[]): Measured[] =>
       own.toSorted((a, b) => a.target.before.length - b.target.before.length || a.target.atMs - b.target.atMs)[0]!,
   )
 
-/** Later calls come first, so that no request has to pass a held one. Cached calls precede all, before a request fills the cache. */
+/**
+ * Later calls come first, so that no request has to pass a held one. Cached calls precede them, before a request fills
+ * the cache. So do the fallbacks of a service that is down, because its connections are closed on the way to them.
+ */
 export const inSafeOrder = (questions: readonly Pending[]): Pending[] =>
   questions.toSorted(
     ({ question: { target: a } }, { question: { target: b } }) =>
-      Number(b.isCached) - Number(a.isCached) || b.before.length - a.before.length || b.atMs - a.atMs,
+      Number(b.isCached) - Number(a.isCached) ||
+      refusedBefore(b).length - refusedBefore(a).length ||
+      b.before.length - a.before.length ||
+      b.atMs - a.atMs,
   )

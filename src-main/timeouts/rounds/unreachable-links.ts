@@ -50,6 +50,12 @@ export class UnreachableLinks {
     await delay(AFTER_CLOSING_MS)
   }
 
+  /** Ends what `refuse` has begun. */
+  async accept(link: string): Promise<void> {
+    this.others.delete(link)
+    await this.set(link, {})
+  }
+
   /** Lets nothing pass the open connections of a link. They are reset when all faults are disarmed. */
   async makeDead(link: string): Promise<void> {
     this.others.add(link)

@@ -1,13 +1,16 @@
 /** Measuring timeouts: the section of a plan, the verb, what the engine says meanwhile, and what the result marks. */
-import type { FailureKind, TimeoutFlagKind } from '../../vocabulary/timeouts'
+import type { BadAnswerKind, FailureKind, TimeoutFlagKind } from '../../vocabulary/timeouts'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
-const after: Record<FailureKind, string> = {
+const after: Record<FailureKind | BadAnswerKind | 'refused', string> = {
   reset: 'if the connection is reset',
   error: 'if it gets an error',
   throttled: 'if it is throttled',
   silence: 'if no answer comes',
+  cut: 'if its answer is cut short',
+  garbled: 'if its answer is garbled',
+  refused: 'if the connection is refused',
 }
 
 export const timeouts = {
@@ -33,7 +36,9 @@ export const timeouts = {
     out: 'write report.json and an HTML report to DIR',
   },
   run: {
-    failing: (call: string, kind: FailureKind) => `${call}, ${after[kind]}`,
+    failing: (call: string, kind: keyof typeof after) => `${call}, ${after[kind]}`,
+    failingLink: (link: string, kind: FailureKind) => `every call on ${link}, ${after[kind]}`,
+    waiting: (calls: number, longestMs: number) => `holding ${plural(calls, 'call')} for up to ${duration(longestMs)}`,
     holding: (calls: number, longestMs: number) =>
       `holding ${plural(calls, 'call')} and leaving connections idle, for up to ${duration(longestMs)}`,
     reusing: (afterMs: number) =>

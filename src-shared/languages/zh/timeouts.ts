@@ -1,14 +1,17 @@
 /** Measuring timeouts: the section of a plan, the verb, what the engine says meanwhile, and what the result marks. */
-import type { FailureKind } from '../../vocabulary/timeouts'
+import type { BadAnswerKind, FailureKind } from '../../vocabulary/timeouts'
 import type * as en from '../en/timeouts'
 import { listed } from './grammar'
 import { duration } from './numbers'
 
-const after: Record<FailureKind, string> = {
+const after: Record<FailureKind | BadAnswerKind | 'refused', string> = {
   reset: '连接被重置时',
   error: '收到错误时',
   throttled: '被限流时',
   silence: '没有响应时',
+  cut: '响应被截断时',
+  garbled: '响应内容错乱时',
+  refused: '连接被拒绝时',
 }
 
 export const timeouts: typeof en.timeouts = {
@@ -35,6 +38,8 @@ export const timeouts: typeof en.timeouts = {
   },
   run: {
     failing: (call, kind) => `${call}，${after[kind]}`,
+    failingLink: (link, kind) => `${link} 上的所有调用，${after[kind]}`,
+    waiting: (calls, longestMs) => `挂起 ${calls} 个调用，最长 ${duration(longestMs)}`,
     holding: (calls, longestMs) => `挂起 ${calls} 个调用并让连接保持空闲，最长 ${duration(longestMs)}`,
     reusing: (afterMs) => `在服务端于 ${duration(afterMs)} 后关闭空闲连接之前再次调用`,
     leaving: '在调用等待期间让用户离开',

@@ -3,7 +3,7 @@
  * lasts until all are answered. Times are ms since the round began. No record has a value of a request or an answer.
  */
 import type { SlowAnswer } from '../../timeouts/slow-answers'
-import type { CallOnLink, NoWait, TimeoutSetting } from '../../timeouts/timeouts'
+import type { CallOnLink, LastingDamage, NoWait, TimeoutSetting } from '../../timeouts/timeouts'
 import type { QuestionKind } from '../../vocabulary/timeouts'
 import type { SeenAnswer } from './attempt'
 import type { IdleConnection, LinkCall } from './calls'
@@ -15,9 +15,10 @@ export interface Round {
    * - `usual`: a request is sent without a fault, to learn its calls.
    * - `aside`: it prepares a round, or checks that the system works again.
    * - `reuse`: requests are sent twice, the second time just before a server would close their idle connections.
+   * - `link`: requests are sent one after the other, while every call on one link fails.
    * - `end`: nothing is sent. It shows that all questions were asked.
    */
-  purpose: 'idle' | 'usual' | 'aside' | 'reuse' | 'questions' | 'end'
+  purpose: 'idle' | 'usual' | 'aside' | 'reuse' | 'questions' | 'link' | 'end'
   /** since the run's origin */
   atNs: number
   tookMs: number
@@ -50,6 +51,8 @@ export interface Sending {
   isAlone?: true
   /** for how long its call was to be held */
   patienceMs?: number
+  /** all attempts together had only `patienceMs`, and late ones were awaited only briefly */
+  isBrief?: true
   /** when the lab stopped watching it. What happens afterwards says nothing about the question */
   endMs?: number
   /** the lab has ended its fault early, to ask again */
@@ -60,11 +63,15 @@ export interface Sending {
   opensBreaker?: true
   /** whether its call came again without a restart, after the lab had reset the connection; absent = that wasn't watched */
   reconnect?: { isSeen: boolean; watchedMs: number }
+  /** afterwards, the same request without a fault failed until a restart */
+  lasts?: LastingDamage
 }
 
 export interface Question {
   kind: QuestionKind
   target: Target
+  /** the fault hits every call on the link of the target */
+  isOfLink?: true
   /** the call is known to be repeated after some failure */
   isRetried?: boolean
   /** the links that its request is known to use. Calls on others may be left over from earlier rounds; absent = all */
@@ -82,7 +89,7 @@ export interface Target extends CallOnLink, Pick<LinkCall, 'protocol' | 'kind'> 
   /** A request may make it several times. Only the last one is hit, so that all further ones are retries. */
   nth: number
   /** the calls that have to fail first, because it is their fallback */
-  behind: (Pick<Target, 'link' | 'call' | 'nth' | 'protocol'> & { failure: 'reset' | 'error' })[]
+  behind: (Pick<Target, 'link' | 'call' | 'nth' | 'protocol'> & { failure: 'reset' | 'error' | 'refused' })[]
   /** the calls that wait for it, the innermost first */
   outer: CallOnLink[]
   /** the other links that the request uses before it */

@@ -1,0 +1,103 @@
+/** Finds the links that each request uses, and what its user gets while one of them fails. */
+import type { Target } from '@shared/run/records/round'
+import type { CallTimeouts, LinkUse, Reaction, UserOutcome } from '@shared/timeouts/timeouts'
+import { FAILURE_KINDS, type FailureKind } from '@shared/vocabulary/timeouts'
+import { isWhole, readEffects, userOutcome } from './reactions'
+import type { AnsweredOfLink, Survey } from './survey'
+import { endOf, keyOf, type Trace } from './traces'
+
+/** from the best to the worst */
+const OUTCOMES: readonly UserOutcome['got'][] = ['usual', 'other', 'error', 'none']
+
+export function measureUses(survey: Survey, links: readonly string[]): LinkUse[] {
+  return usesOf(survey, links).map((use) => {
+    const outcomes = FAILURE_KINDS.flatMap((kind) => {
+      const outcome = outcomeOf(survey, use, kind)
+      return outcome ? [[kind, outcome] as const] : []
+    })
+    return {
+      request: use.request!,
+      link: use.link,
+      after: Object.fromEntries(outcomes),
+      ...(use.isCached && { is_cached: true }),
+      ...(use.isLate && { is_late: true }),
+    }
+  })
+}
+
+/** Returns one call for each request and each of these links that it uses. It is cached or late only if all of them are. */
+export function usesOf({ seen }: Survey, links: readonly string[]): Target[] {
+  const wanted = seen.filter(({ link }) => links.includes(link))
+  const rankOf = ({ isLate, isCached, kind }: Target): number =>
+    4 * Number(kind === 'housekeeping') + 2 * Number(isLate) + Number(isCached)
+  return Array.from(
+    Map.groupBy(wanted, ({ link, request }) => `${link} ${request}`).values(),
+    (own) => own.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!,
+  )
+}
+
+/**
+ * Returns what the user got while the link of a use failed; null = that was not seen. A question about one call shows
+ * it too, if no other call of the request has passed the link. Any call that hangs stands for a link that hangs.
+ */
+export function outcomeOf(survey: Survey, use: Target, kind: FailureKind): UserOutcome | null {
+  const isAbout = ({ sending: { request, question } }: Trace): boolean =>
+    request === use.request && question!.kind === kind && question!.target.link === use.link
+  const hasFailedWholly = ({ calls, hits }: Trace): boolean =>
+    calls.every((call) => call.link !== use.link || hits.includes(call) || call.kind === 'housekeeping')
+  const ofCalls = survey.asked
+    .filter((trace) => isAbout(trace) && !trace.isVoid && isWhole(trace))
+    .filter((trace) => use.isCached || trace.sending.question!.target.behind.length === 0)
+    .filter((trace) => kind === 'silence' || hasFailedWholly(trace))
+  const latest = new Map(ofCalls.map((trace) => [keyOf(trace.sending.question!.target), trace]))
+  const ofLink = survey.askedOfLinks.findLast((trace) => isAbout(trace) && hasMetFault(trace))
+  const usual = survey.requests.get(use.request!)!.answer
+  const outcomes = (ofLink ? [ofLink] : [...latest.values()]).map((trace) => userOutcome(trace, usual, true))
+  return outcomes.toSorted((a, b) => OUTCOMES.indexOf(b.got) - OUTCOMES.indexOf(a.got))[0] ?? null
+}
+
+/**
+ * Whether the failure of a link has decided what a request got. A good answer may come from a cache, so it counts only
+ * if a call was hit meanwhile. After an exit, no request among several counts.
+ */
+function hasMetFault({ sending, root, round }: AnsweredOfLink): boolean {
+  if (!root || (round.exits.length > 0 && !sending.isAlone)) return false
+  const { target } = sending.question!
+  if (sending.answer?.outcome !== 'ok' || target.isLate) return true
+  return round.calls.some(
+    (call) =>
+      call.hitFor !== undefined &&
+      !call.isBefore &&
+      call.atMs >= sending.atMs &&
+      call.atMs <= endOf(root) &&
+      (!call.isBackground || keyOf(call) === keyOf(target)),
+  )
+}
+
+/**
+ * Returns a further call for each harm that only the failure of the whole link has shown: an exit, or damage that lasts.
+ * The request that causes it may not be the one with which the link's calls were measured.
+ */
+export function damageOnLink(survey: Survey, link: string, measured: readonly CallTimeouts[]): CallTimeouts[] {
+  const known = measured.flatMap(({ after }) => Object.values(after))
+  const harms = (['exited', 'lasts'] as const).filter((harm) => !known.some((reaction) => reaction[harm]))
+  const reactions = survey.askedOfLinks
+    .filter((trace) => trace.sending.question!.target.link === link && hasMetFault(trace))
+    .map((trace) => {
+      const uncounted: Reaction = { attempts: null, pauses_ms: [], total: null, repeated_on: [], fallbacks: [] }
+      const effects = readEffects(trace, survey.requests.get(trace.sending.request!)!.answer)
+      return { ...trace.sending.question!, reaction: { ...uncounted, ...effects } }
+    })
+  return harms
+    .flatMap((harm) => reactions.find(({ reaction }) => reaction[harm]) ?? [])
+    .map(({ kind, target, reaction }) => ({
+      link,
+      call: target.call,
+      request: target.request,
+      kind: target.kind ?? null,
+      usual_ms: Math.round(target.usualMs * 10) / 10,
+      waits: {},
+      after: { [kind]: reaction },
+      goes_on: {},
+    }))
+}
