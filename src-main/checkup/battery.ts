@@ -6,6 +6,7 @@ import { endsOf } from '@shared/run/figures/impact'
 import type { PlanService } from '@shared/services/service'
 import { withBadAnswers } from './experiments/bad-answers'
 import { onMembers } from './experiments/clusters'
+import { onConnections } from './experiments/connections'
 import { CONTROL } from './experiments/control'
 import { asDependency } from './experiments/dependencies'
 import { deployment } from './experiments/deployments'
@@ -19,6 +20,7 @@ import {
 } from './experiments/experiment'
 import { withoutFallback } from './experiments/fallbacks'
 import { oneAtATime } from './experiments/one-at-a-time'
+import { inGroups } from './experiments/groups'
 import { underLoad } from './experiments/overload'
 import { onReplicas } from './experiments/replicas'
 import { startsWithout } from './experiments/starts'
@@ -29,6 +31,7 @@ import { aroundTimeouts } from './experiments/timeouts'
 const FAMILIES: Family[] = [
   asDependency,
   withBadAnswers,
+  onConnections,
   aroundTimeouts,
   withoutFallback,
   bounce,
@@ -43,9 +46,13 @@ const FAMILIES: Family[] = [
 export const batteryOf = (plan: Plan, seen: EarlierResults = NOTHING_SEEN): Experiment[] => [
   CONTROL,
   ...oneAtATime(plan),
-  ...plan.cluster.services
-    .map((service) => subjectOf(service, plan))
-    .flatMap((subject) => FAMILIES.flatMap((family) => family(subject, seen))),
+  ...inGroups(
+    plan.cluster.services
+      .map((service) => subjectOf(service, plan))
+      .flatMap((subject) => FAMILIES.flatMap((family) => family(subject, seen))),
+    plan,
+    seen,
+  ),
   ...underLoad(plan, seen),
 ]
 

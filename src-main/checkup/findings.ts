@@ -132,8 +132,27 @@ export function countsOf(runs: readonly StudyRun[]): Count[] {
   })
 }
 
+/** A single request that fails at a stop may have met the end of an idle connection. */
+const DROPPED_MIN = 2
+
+/**
+ * Whether a missed expectation stands for an event in the records: a process has exited or had to be killed, or its stop
+ * has cut off requests. Neither chance nor an earlier fault explains that away.
+ */
+export const isOnRecord = ({ metric, observed }: ExpectationResult): boolean =>
+  ['exits', 'exits.final', 'shutdown.killed'].includes(metric) ||
+  (metric === 'shutdown.dropped' && Number(observed) >= DROPPED_MIN)
+
+const hasRecord = ({ seen, finding }: Count): boolean => seen.some((run) => missedFor(run, finding).some(isOnRecord))
+
 /** Whether no fresh system has shown the finding, so that an earlier fault may be its cause. */
-export const isOnlyWarm = ({ seen }: Count): boolean => !seen.some(isFresh)
+export const isOnlyWarm = (count: Count): boolean => !count.seen.some(isFresh) && !hasRecord(count)
+
+export const missedMetrics = (run: StudyRun): string[] =>
+  FINDINGS.flatMap((finding) => allMissed(run, finding)).map(({ metric }) => metric)
+
+/** The run of an experiment at which a group has pointed. What the group has missed has been seen once before. */
+export type FollowingRun = StudyRun & { missedByGroup?: readonly string[] }
 
 /**
  * Whether the finding has come again. Only then does its absence say something about a remedy. Runs that have missed
@@ -141,15 +160,16 @@ export const isOnlyWarm = ({ seen }: Count): boolean => !seen.some(isFresh)
  */
 export function isRepeated({ seen, finding }: Count): boolean {
   const metricsOf = (run: StudyRun): string[] => allMissed(run, finding).map(({ metric }) => metric)
-  return seen
-    .filter(isFresh)
-    .flatMap(metricsOf)
-    .some((metric) => seen.filter((run) => metricsOf(run).includes(metric)).length >= CONFIRMATIONS)
+  const hasComeAgain = (metric: string, { missedByGroup = [] }: FollowingRun): boolean =>
+    missedByGroup.includes(metric) || seen.filter((run) => metricsOf(run).includes(metric)).length >= CONFIRMATIONS
+  return seen.filter(isFresh).some((run) => metricsOf(run).some((metric) => hasComeAgain(metric, run)))
 }
 
-/** One run on a fresh system is enough for what chance can't cause, such as a lost write. */
+/** One run is enough for what the records show, and one on a fresh system for a proof, such as a lost write. */
 export const isConfirmed = (count: Count): boolean =>
-  isRepeated(count) || count.seen.some((run) => isFresh(run) && missedFor(run, count.finding).some(isProof))
+  isRepeated(count) ||
+  hasRecord(count) ||
+  count.seen.some((run) => isFresh(run) && missedFor(run, count.finding).some(isProof))
 
 /** Whether a run shows that there is no finding of any kind. */
 export const isClean = (run: StudyRun): boolean => FINDINGS.every((finding) => shows(run, finding) === false)
@@ -165,13 +185,6 @@ export function wasNoticed({ report }: StudyRun): boolean {
     total - good > strayLimit(total, usual?.requests.find((one) => one.name === name)?.availability ?? 1)
   return (judgedFault(report)?.onset_ms ?? null) !== null || duringFault(report).some(isHurt)
 }
-
-/** Whether users hung, and those who stayed had no answer when the fault ended. */
-export const hasEndlessWaits = (run: StudyRun): boolean =>
-  missedFor(run, 'degraded').some(({ metric }) => metric === 'response.p90') &&
-  (run.report.impact ?? []).some(({ requests }) =>
-    requests.some(({ real_ends }) => real_ends?.some(({ ending }) => ending === 'waiting')),
-  )
 
 /** Says in one sentence why a run allows no conclusion: the first cause, not what has followed from it. */
 export function doubtOf(run: StudyRun): Text {

@@ -25,7 +25,9 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
   const { id, name } = experiment
   const lengthMs = experiment.lengthMs(basis)
   const timeline = timelineOf(experiment, lengthMs)
-  const holdMs = Math.max(holdMsOf(basis.plan), Math.min(5_000, lengthMs - MARGIN_MS))
+  // Only where nodes take over can service seem to be back while the fault still lasts.
+  const mayRelapse = has(basis.plan, 'peers') || experiment.demand.kind === 'failover'
+  const holdMs = Math.max(holdMsOf(basis.plan), mayRelapse ? Math.min(5_000, lengthMs - MARGIN_MS) : 0)
   const returnMs = Math.max(RETURN_MS_MIN, 2 * basis.faultMs, wholeSeconds(2 * restartMsOf(experiment, basis)))
   const trial = { ...basis, fault: id, lengthMs, returnMs }
   const values = {

@@ -15,11 +15,13 @@ import { promisesOf } from './base-plan'
 import { CHANCES, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import { type Basis, type Experiment, type EarlierResults, TIMEOUTS_ID } from './experiments/experiment'
+import { isGroup } from './experiments/groups'
 import { faultMsFor, shortestFaultMs } from './experiments/lengths'
 import { isOneAtATime, isShortened } from './experiments/one-at-a-time'
-import { CONFIRMATIONS, countsOf, freshFirst, isClean, isFresh, isRepeated, missedNodes } from './findings'
+import { CONFIRMATIONS, countsOf, freshFirst, isClean, isConfirmed, isFresh, isRepeated, missedNodes } from './findings'
+import { withFollowers } from './followers'
 import { judgedFault } from './judged'
-import { remediesAgainst, type Tried, triedFor } from './remedies'
+import { remediedBy, remediesAgainst, type Tried, triedFor } from './remedies'
 import { type ExperimentRuns, isDoubtfulSinglePoint } from './rows'
 import { selectExperiments } from './selection'
 import { sequelOf } from './sequences'
@@ -104,7 +106,8 @@ function settled(sources: Sources): Battery {
   for (const variant of new Set(soFar.runs.map((run) => run.variant))) {
     const usable = freshFirst(runsOf(variant, soFar).filter(isUsableRun))
     // Nothing follows from a finding before a fresh system has been tried, so the first report never changes later.
-    if (usable.some((run) => isFresh(run) || countsOf([run]).length === 0))
+    // The followers of a group try that system for it.
+    if (usable.some((run) => isFresh(run) || isGroup(variant) || countsOf([run]).every(isConfirmed)))
       runs.set(
         variant,
         usable.map(({ report }) => report),
@@ -128,13 +131,14 @@ function settled(sources: Sources): Battery {
 
 function rowsOf(seen: EarlierResults, sources: Sources): Battery {
   const { text, plan, formerPlan, systems, subject, isStrict } = sources.examined
-  const { experiments, probe, hasLoad } = selectExperiments(plan, subject, seen, formerPlan)
   const description = descriptionFor(plan, systems)
   const promises = promisesOf(description)
   const shortest = {
     ...{ text, plan, description, isStrict, budgetMs: subject.budgetMs },
     ...{ control: seen.control, timeouts: seen.timeouts, faultMs: shortestFaultMs(promises) },
   }
+  const remedied = remediedBy(sources.remedies, seen, shortest)
+  const { experiments, probe, hasLoad } = selectExperiments(plan, { ...subject, remedied }, seen, formerPlan)
   const context = { ...sources, seen, probe }
   const probes = experiments.filter(({ id }) => id === probe).flatMap((one) => attemptsAt(one, shortest, context))
   const probed = probes.at(-1)?.runs.find(isUsableRun)
@@ -146,7 +150,7 @@ function rowsOf(seen: EarlierResults, sources: Sources): Battery {
       return one.id === probe ? probes : attemptsAt(one, basis, context)
     })
     .map((row, index) => (index === 0 && !hasLoad ? { ...row, need: null } : row))
-  return { rows: rows.map((row) => unlessKnown(row, rows)), hasLoad, basis, probe, reactionMs }
+  return { rows: withFollowers(rows).map((row, _, all) => unlessKnown(row, all)), hasLoad, basis, probe, reactionMs }
 }
 
 /** A run without a load confirms its findings by itself. */

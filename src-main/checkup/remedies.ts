@@ -1,9 +1,11 @@
 /** Tries the remedies that a description names, for findings that two runs have shown. */
 import { isAmong, type TriedRemedy } from '@shared/checkup/checkup'
+import { endsOf } from '@shared/run/figures/impact'
 import type { StudyRuns } from '@shared/run/studies/study'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import { type FindingKind, FINDINGS } from '@shared/vocabulary/checkup'
-import type { Basis, Experiment } from './experiments/experiment'
+import { type Basis, type EarlierResults, type Experiment, isPlain, TIMEOUTS_ID } from './experiments/experiment'
+import { resultOfFacts } from './facts/result'
 import { CONFIRMATIONS, type Count, countsOf, isRepeated, shows } from './findings'
 import type { PlanWriter, RowProgress, StoredVariant } from './variants'
 
@@ -18,6 +20,21 @@ export interface Tried extends StoredVariant {
 /** Returns the remedies that are meant for this finding of an experiment. */
 export const remediesAgainst = (finding: FindingKind, { id }: Experiment, all: readonly Remedy[]): Remedy[] =>
   all.filter((one) => one.prevents === finding && isAmong(id, one.in))
+
+/** Returns whether a remedy is meant for an experiment on whose links single requests have shown a weakness. */
+export function remediedBy(
+  all: readonly Remedy[],
+  { runs }: EarlierResults,
+  basis: Basis,
+): (one: Experiment) => boolean {
+  const [report] = runs.get(TIMEOUTS_ID) ?? []
+  const weaknesses = report?.timeouts && all.length > 0 ? resultOfFacts(report, basis).weaknesses : []
+  const isWeak = ({ service }: Experiment): boolean =>
+    weaknesses.some(({ link, ...one }) => (link ? endsOf(link)[1] : one.service) === service)
+  // Without `in`, a remedy is meant for any experiment. The plainest ones are enough to try it.
+  return (one) =>
+    isWeak(one) && all.some((remedy) => (remedy.in.length > 0 ? isAmong(one.id, remedy.in) : isPlain(one)))
+}
 
 /** Returns the remedies for the findings of a row, up to the first that works for each. */
 export function triedFor(row: RowProgress, all: readonly Remedy[], soFar: StudyRuns, writer: PlanWriter): Tried[] {

@@ -39,8 +39,8 @@ export interface ExperimentRuns extends Pick<Experiment, 'id' | 'name'> {
   sequence?: { run: StudyRun; text: string; caveat: Text; after?: string[] }
   /** the experiment got no further run, because other experiments have confirmed its weaknesses */
   isKnown?: true
-  /** why it doesn't run; null = it does */
-  skipped: { state: 'not-tried' | 'not-exercised'; why: Text } | null
+  /** why it doesn't run; null = it does. A group whose finding its members take over has its runs here */
+  skipped: { state: 'not-tried' | 'not-exercised' | 'nothing-new' | 'unknown'; why: Text; runs?: StudyRun[] } | null
 }
 
 /**
@@ -87,7 +87,7 @@ export function rowOf(
     confirmed: worst?.confirmed ?? false,
     findings,
     sentence,
-    runs: runs.map(({ report }) => report.run),
+    runs: (attempt.skipped?.runs ?? runs).map(({ report }) => report.run),
     ...(longRun && { long_run: longRun.report.run }),
     plan: state === 'not-tried' ? null : forPeople(text, counts[0]?.seen[0]!.report.plan.seed ?? basis.plan.seed),
   }
@@ -157,9 +157,9 @@ export function isDoubtfulSinglePoint(
 }
 
 /** A system has survived only what its users didn't notice. @param run one without a finding */
-function stateOf(run: StudyRun, { demand, kind, knownFrom, onlyReplica }: Experiment): RowState {
+function stateOf(run: StudyRun, { demand, kind, onlyReplica, singlePoints }: Experiment): RowState {
   if (!wasNoticed(run)) return 'survived'
-  if (demand.kind !== 'return') return knownFrom ? 'nothing-new' : 'promised'
+  if (demand.kind !== 'return') return singlePoints?.length ? 'single-point' : 'promised'
   return kind === 'power-cut' || (kind === 'replica-dies' && onlyReplica === undefined) ? 'unavoidable' : 'single-point'
 }
 

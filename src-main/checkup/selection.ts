@@ -4,6 +4,7 @@ import { type CheckupSubject, isAmong } from '@shared/checkup/checkup'
 import { batteryOf, probeOf } from './battery'
 import { CONTROL } from './experiments/control'
 import { type Demand, type Experiment, type EarlierResults, TIMEOUTS_ID } from './experiments/experiment'
+import { withoutMeasured } from './experiments/expectations'
 import { isOneAtATime, type Scope, searchAgain, timeoutsRun } from './experiments/one-at-a-time'
 import { linksTowards } from './paths'
 
@@ -19,7 +20,10 @@ export interface ExperimentSelection {
   hasLoad: boolean
 }
 
-type Choice = Pick<CheckupSubject, 'only' | 'again'>
+interface Choice extends Pick<CheckupSubject, 'only' | 'again'> {
+  /** whether a remedy has to be tried in an experiment, which then runs as if it were named */
+  remedied?(experiment: Experiment): boolean
+}
 
 /** @param formerPlan the plan before a run has shown the protocol of a service. A person may have named its experiments */
 export function selectExperiments(
@@ -40,7 +44,7 @@ export function selectExperiments(
   const isRetested = choice.again?.some(({ retest }) => retest.kind === 'timeouts')
   const experiments = battery
     .filter((one) => one === CONTROL || one === probe || selected.has(one) || (isRetested && one.id === TIMEOUTS_ID))
-    .map((one) => (one.id === TIMEOUTS_ID ? timeoutsRun(scope) : one))
+    .map((one) => (one.id === TIMEOUTS_ID ? timeoutsRun(scope) : isNamed(one, choice) ? one : abridged(one)))
   const searches = (choice.again ?? []).flatMap(({ retest }, at) =>
     retest.kind === 'call-by-call' ? searchAgain(retest, at + 1) : [],
   )
@@ -52,10 +56,19 @@ export function selectExperiments(
 }
 
 /** An experiment that has run keeps its row, even if a later run makes it needless. */
-function isChosen({ id, onlyIfNamed }: Experiment, { only, again }: Choice, seen: EarlierResults): boolean {
+function isChosen(experiment: Experiment, { only, again, remedied }: Choice, seen: EarlierResults): boolean {
+  const { id, onlyIfNamed } = experiment
   if (again) return again.some(({ retest }) => retest.kind === 'load' && retest.experiment === id)
-  return only.length > 0 ? isAmong(id, only) : !onlyIfNamed || (seen.runs.get(id)?.length ?? 0) > 0
+  if (only.length > 0) return isAmong(id, only)
+  return !onlyIfNamed || Boolean(seen.runs.get(id)?.length) || remedied?.(experiment) === true
 }
+
+const isNamed = (experiment: Experiment, { only, again, remedied }: Choice): boolean =>
+  again !== undefined || only.length > 0 || remedied?.(experiment) === true
+
+/** What single requests have found would otherwise be found again, and would need a second run. */
+const abridged = (one: Experiment): Experiment =>
+  one.isMeasured ? { ...one, expect: (trial) => withoutMeasured(one.expect(trial), one.service, trial) } : one
 
 /** Returns the calls whose timeouts the selected experiments and the retests need. */
 function scopeOf(chosen: Experiment[], selected: Experiment[], { again = [] }: Choice, plan: Plan): Scope {

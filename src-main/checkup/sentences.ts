@@ -119,7 +119,8 @@ function ofCheck(expectation: ExpectationResult, report: Report): Message {
 }
 
 /** @param run one without a finding */
-export function noticedWithout(run: StudyRun, { demand, onlyReplica, knownFrom }: Experiment, basis: Context): Message {
+export function noticedWithout(run: StudyRun, experiment: Experiment, basis: Context): Message {
+  const { demand, onlyReplica, singlePoints = [] } = experiment
   const { report } = run
   const { onsets_ms: onsets = [] } = report
   const fault = judgedFault(report)
@@ -151,12 +152,12 @@ export function noticedWithout(run: StudyRun, { demand, onlyReplica, knownFrom }
   const isGone = demand.kind === 'return' ? wasNoticed(run) : affected(report).some(([, bad]) => bad > 0.5)
   return message.grammar.sentences([
     ...(onlyReplica !== undefined && isGone ? [say.singlePoint(onlyReplica)] : []),
+    ...(wasNoticed(run) ? singlePoints.map((service) => say.singlePoint(service)) : []),
     sentence,
     ...(demand.kind === 'dependency' ? slowerIn(report, demand.service) : []),
     ...refusedAfterwards(report, basis),
     ...report.expectations.filter((one) => isOpenImplied(one, report)).map((one) => ofCheck(one, report)),
     ...(fault.fault === 'power-cut' ? limitsOfPowerCut(report, basis) : []),
-    ...(knownFrom ? [ofLinks.knownFrom(knownFrom)] : []),
   ])
 }
 

@@ -6,6 +6,8 @@
  *   calm      it has stayed so for `calmMsOf`, with the same processes and the same leader
  *   steady    the requests prove a recovery (`SteadyService`), and no alert or guard is about to act
  *
+ * It also ends when a process has exited that nothing will start again, if the plan expects that none does.
+ *
  * All times are in ms since load start.
  */
 import { message } from '@shared/languages/message'
@@ -29,6 +31,8 @@ import type { LiveSource } from './live'
 const say = message.recovering.waitsFor
 
 const CHECK_EVERY_MS = 50
+/** Long enough to show which requests fail without a process that has died. */
+const WATCH_DEAD_MS = 2_000
 
 /** What is known about the system at one moment. */
 export interface SystemState {
@@ -47,6 +51,8 @@ export interface SystemState {
 export interface RecoveringNode extends Pick<NodeProcess, 'id' | 'role' | 'leader' | 'term' | 'hasVote'> {
   /** all its processes run and are ready */
   isRunning: boolean
+  /** its process has ended, and no restart policy will start it again; absent = false */
+  staysDown?: boolean
   starts: number
   /** the node's newest report; null = there is none */
   log: { atMs: number; commit: number; applied: number } | null
@@ -57,6 +63,8 @@ export class RecoveryWatch {
   private readonly read: ReturnType<typeof requestReader>
   /** since when the system has been settled with these processes and leaders, and what was committed then */
   private settled: { shape: string; sinceMs: number; commit: number; caughtUpMs: number | null } | null = null
+  /** since when a node has stayed down although all faults are over; null = none does */
+  private deadSinceMs: number | null = null
   /** The requests are evaluated once for each batch. */
   private steadiness: Steadiness | null = null
 
@@ -96,6 +104,13 @@ export class RecoveryWatch {
     return this.steadiness === 'steady' && isCalm && state.nowMs >= earliestEndMs(this.plan) ? null : say.hold
   }
 
+  /** Returns the nodes whose death has decided the run, so that waiting is pointless. Call it as often as `awaited`. */
+  lost({ nowMs, lastFaultMs, nodes }: SystemState): string[] {
+    const dead = lastFaultMs === null ? [] : nodes.filter(({ staysDown }) => staysDown).map(({ id }) => id)
+    this.deadSinceMs = dead.length === 0 ? null : (this.deadSinceMs ?? nowMs)
+    return nowMs - (this.deadSinceMs ?? nowMs) >= WATCH_DEAD_MS && failsByDeath(this.plan) ? dead : []
+  }
+
   private unsettled({ lastFaultMs, nodes }: SystemState): Message | null {
     if (lastFaultMs === null) return say.faults
     const away = nodes.filter(({ isRunning }) => !isRunning).map(({ id }) => id)
@@ -115,6 +130,13 @@ export class RecoveryWatch {
     if (caughtUpMs !== null || !has(this.plan, 'node-reports')) return []
     return nodes.filter(({ log }) => !log || log.atMs < sinceMs || log.applied < commit).map(({ id }) => id)
   }
+}
+
+/** Whether a plan expects that no process stays down after its last fault. */
+function failsByDeath({ expect, timeline }: Plan): boolean {
+  const lastMs = Math.max(...timeline.map(({ atMs }) => atMs))
+  const isLast = (fault: string | null): boolean => timeline.some(({ id, atMs }) => id === fault && atMs === lastMs)
+  return expect.some((one) => one.metric === 'exits.final' && isLast(one.fault) && !isMet(one, 1))
 }
 
 /** Returns the sets of nodes of which one should lead. */
@@ -143,7 +165,7 @@ export interface WatchedRun {
   journal: Journal
 }
 
-/** Resolves when the system has recovered, at the limit of the phase, or when the run is halted. */
+/** Resolves when the system has recovered or can't, at the limit of the phase, or when the run is halted. */
 export async function untilRecovered(watch: RecoveryWatch, run: WatchedRun): Promise<void> {
   const { conditions, journal, source } = run
   const limitMs = planDurationMs(source.plan)
@@ -153,7 +175,9 @@ export async function untilRecovered(watch: RecoveryWatch, run: WatchedRun): Pro
     const state = stateOf(run)
     if (state.nowMs >= limitMs) return journal.note('info', message.recovering.limitReached(awaited ?? say.hold))
     awaited = watch.awaited(state)
+    const lost = watch.lost(state)
     if (source.phase === 'recovery') {
+      if (lost.length > 0) return journal.note('info', message.recovering.givenUp(lost))
       if (awaited === null) return endPhase(state.nowMs, watch.service.neededMs, run)
       source.step = awaited // only for the live view: it can change several times a second
     }
@@ -193,7 +217,8 @@ function stateOf({ cluster, source, conditions }: WatchedRun): SystemState {
       const isRunning = areAllRunning && !cluster.relay.closedPorts.has(id)
       const inner = innerOf(sample)
       const log = inner && { atMs: sinceLoadMs(inner.atNs), commit: inner.commit, applied: inner.applied }
-      return { id, role, leader, term, hasVote, isRunning, starts: lives.list.length, log }
+      const staysDown = state === 'down' && !cluster.restarts.isPlanned(id)
+      return { id, role, leader, term, hasVote, isRunning, staysDown, starts: lives.list.length, log }
     }),
     idleLinks: areOver ? idleLinksOf(source) : [],
     isAlerting: alerts.some(({ resolvedMs }) => resolvedMs === null),

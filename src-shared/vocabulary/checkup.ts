@@ -20,7 +20,7 @@ export const isSevere = (finding: FindingKind): boolean => FINDINGS.indexOf(find
  * How an experiment has ended, the worst first.
  *
  * - `single-point`: requests failed while one node was down, and no other took over.
- * - `nothing-new`: requests failed, and the limits that a milder fault had broken were not judged again.
+ * - `nothing-new`: it broke many links or services at once, and an experiment on one of them has its finding.
  * - `unknown`: its runs allow no conclusion.
  * - `unverified`: users noticed nothing, but the run could not see whether their requests had their effects.
  * - `unavoidable`: requests failed while all nodes were down.

@@ -12,10 +12,14 @@ const CALLS_FACTOR_MAX = 5
 /** Drivers retry by themselves, and a failed statement is followed by others, such as a `ROLLBACK` or a cache's `SET`. */
 const STATEMENTS_FACTOR_MAX = 10
 /** With fewer calls in the baseline, their usual number is a matter of chance. */
-export const CALLS_MIN = 10
+const CALLS_MIN = 10
 /** The records of a call at the edge of a fault can mislead. */
 const EARLY_RETRIES_MAX = 1
 const ABANDONED_CALLS_MAX = 2
+
+/** Whether a short fault would meet few calls on a link, as behind a cache. */
+export const isRare = (link: string, { control }: Pick<Basis, 'control'>): boolean =>
+  (linkIn(control, link)?.periods[0]?.calls ?? Infinity) < CALLS_MIN
 
 /** Returns the calls for each request of any user on the links that were in regular use without a fault. */
 export const usualCalls = ({ plan, control }: Pick<Basis, 'plan' | 'control'>): [link: string, calls: number][] =>

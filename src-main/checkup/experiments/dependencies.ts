@@ -1,15 +1,25 @@
 /** The experiments that break a service as a whole for those that call it. */
 import { message } from '@shared/languages/message'
 import { httpLinks } from '@shared/plan/capabilities'
-import { statusName } from '@shared/protocols/protocols'
+import { statusName, traitsOf } from '@shared/protocols/protocols'
 import { needsOf, promisesOf } from '../base-plan'
-import { noStorms } from './call-limits'
+import { linksTowards } from '../paths'
+import { isRare, noStorms } from './call-limits'
 import type { Terms } from './demands'
-import { areOnlyFeeds, linkIn, protocolTo } from './earlier'
+import { areOnlyFeeds, inUse, linkIn, protocolTo } from './earlier'
 import { always, atMost, leastGood, shortOutages } from './expectations'
 import type { Written } from './metrics'
-import { type Experiment, type Family, single, type Subject, type TimedExperiment } from './experiment'
+import {
+  type EarlierResults,
+  type Experiment,
+  type ExperimentKind,
+  type Family,
+  single,
+  type Subject,
+  type TimedExperiment,
+} from './experiment'
 import { shortestFaultMs, wholeSeconds } from './lengths'
+import { afterFacts, breaksDown, isLast, isMeasured, neighboursOf } from './measured'
 
 const say = message.checkups.experiments
 
@@ -26,6 +36,7 @@ export const asDependency: Family = (subject, seen) => {
   } = subject
   if (inbound.length === 0) return []
   const target = callsTo(subject)
+  const measured = isMeasured(subject, seen)
   // A fault on the calls alone would leave a feed flowing.
   const whole = inbound.some((link) => linkIn(seen.control, link)?.feed) ? target.replace('->', '<->') : target
   const speaksHttp = httpLinks(plan.cluster).some((link) => inbound.includes(link)) && !areOnlyFeeds(inbound, seen)
@@ -50,9 +61,43 @@ export const asDependency: Family = (subject, seen) => {
       ...without(name, kind === 'down' || kind === 'silent'),
       ...(isCrash ? ofNodes : { links: inbound }),
       ...(isCrash && nodes.length === 1 && { onlyReplica: name }),
+      ...afterFacts(subject),
+      isMeasured: measured,
+      onlyIfNamed: inUse(inbound, seen).length === 0 || (measured && !(kind === 'down' && maySpread(subject, seen))),
+      group: measured ? groupOf(kind, speaksHttp, subject, seen) : undefined,
     }
   })
 }
+
+/** A health check that includes dependencies takes a caller out of service for all its requests. Somebody has to poll it. */
+function maySpread({ service, inbound, plan }: Subject, { control, timeouts }: EarlierResults): boolean {
+  const above = linksTowards(service.name, plan).filter((link) => !inbound.includes(link))
+  const isPolled = above.some((link) => linkIn(control, link)?.background)
+  return isPolled && timeouts !== null && neighboursOf(service.name, timeouts).length > 0
+}
+
+/** A crowd of failures opens breakers, and makes drivers reconnect. A crash shows what a service has not saved. */
+function groupOf(
+  kind: ExperimentKind,
+  speaksHttp: boolean,
+  subject: Subject,
+  seen: EarlierResults,
+): Experiment['group'] {
+  const { service, inbound } = subject
+  if (kind === 'down')
+    return isOwn(subject) && inUse(inbound, seen).length > 0 && !maySpread(subject, seen)
+      ? { id: 'all-restart', links: [] }
+      : undefined
+  if (kind !== 'failing' || service.hasPeers || !isLast(subject, seen)) return undefined
+  const links = inUse(inbound, seen).filter(
+    (link) => !breaksDown(link, speaksHttp ? 'error' : 'reset', seen) && !isRare(link, seen),
+  )
+  return links.length > 0 ? { id: speaksHttp ? 'all-apis-failing' : 'all-stores-failing', links } : undefined
+}
+
+/** Whether a service is a part of the application that the lab can stop, and not a store or a stock server. */
+export const isOwn = ({ service: { speaks, control, hasPeers, isStock, isWorker }, isEntry }: Subject): boolean =>
+  control === 'signals' && !hasPeers && !isStock && (isWorker || isEntry || traitsOf(speaks).callsApplication)
 
 /** Returns the target for the calls of all callers to a service. */
 export const callsTo = ({ service, inbound }: Subject): string =>

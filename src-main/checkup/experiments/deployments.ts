@@ -2,34 +2,35 @@
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/yaml/units'
 import { endsOf } from '@shared/run/figures/impact'
-import { traitsOf } from '@shared/protocols/protocols'
-import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
-import { linkDuring } from './earlier'
-import { always, strayLimit } from './expectations'
+import { isOwn } from './dependencies'
+import { inUse } from './earlier'
+import { always, strayLimit, withoutMeasured } from './expectations'
 import type { Written } from './metrics'
 import type { ExperimentFault, Experiment, Family, EarlierResults, Subject, TimedExperiment } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
+import { timeoutMsOn } from './measured'
 
 const say = message.lifeCycle.experiments
 
-/** The default grace period. A run has to outlast it to show that a process doesn't end. */
-const GRACE_MS = 30_000
+/** Docker's grace period is 10 s, and so is a common limit for draining. A container has its own. */
+const GRACE_MS = 12_000
+/** A run has to outlast the grace period to show that a process doesn't end. */
+const GRACE_MS_MAX = 30_000
 /** What a replica gets to stop, to stay down, and to take requests before the next one stops. */
 const TURN_MS = 2_000
 /** The delay that keeps requests in flight begins this long before the first stop, and ends this long after it. */
 const LEAD_MS = 600
 const DELAY_MS = { least: 20, most: 250 }
-/** A timeout that no run has shown may be as short as this. */
+/** A timeout that was not measured may be as short as this. */
 const UNSEEN_TIMEOUT_MS = 300
 const WAITING_PER_REPLICA = 3
 
 export const deployment: Family = (subject, seen) => {
-  const { service, nodes, isEntry, ofNodes, plan } = subject
-  const { name, speaks, isWorker, isBalanced, isStock } = service
+  const { service, nodes, ofNodes, plan } = subject
+  const { name, isWorker, isBalanced, isContainer } = service
   // Only a check shows what becomes of a worker's job. Databases and brokers are not deployed with an application.
-  const isOwn = isWorker ? (plan.workload.checks ?? []).length > 0 : isEntry || traitsOf(speaks).callsApplication
-  if (service.hasPeers || service.control !== 'signals' || isStock || !isOwn) return []
+  if (!isOwn(subject) || (isWorker && (plan.workload.checks ?? []).length === 0)) return []
   // The lab can't tell when a balancer of the system has taken a replica back, so it must not stop the next one.
   const stopped = isBalanced ? nodes.slice(0, 1) : nodes
   const isRolling = stopped.length > 1
@@ -40,6 +41,7 @@ export const deployment: Family = (subject, seen) => {
     target,
     down: isRolling ? '500ms' : '100ms',
     ...(isRolling && { pause: '300ms' }),
+    ...(!isContainer && { grace: formatDuration(GRACE_MS) }),
   }
   const delay = delayOf(id, subject, seen)
   const experiment: Experiment = {
@@ -47,12 +49,14 @@ export const deployment: Family = (subject, seen) => {
     name: isRolling ? say.deployment(name) : say.restart(target),
     kind: 'deployment',
     service: name,
-    entries: delay ? [delay.entry, { id, keys, atMs: LEAD_MS }] : [{ id, keys }],
-    ...(delay && { after: [delay.after] }),
+    entries: delay ? [delay, { id, keys, atMs: LEAD_MS }] : [{ id, keys }],
+    onlyIfNamed: ofNodes.links !== undefined && inUse(ofNodes.links, seen).length === 0,
     demand: { kind: 'restart' },
     lengthMs: (basis) => wholeSeconds((stopped.length - 1) * (startMsOf(name, basis.control) + TURN_MS) + MARGIN_MS),
-    expect: (trial) => [...always(trial), ...gracefully(subject, trial)],
-    values: ({ returnMs }) => ({ 'phases.recovery': `until recovered or ${formatDuration(GRACE_MS + returnMs)}` }),
+    expect: (trial) => [...withoutMeasured(always(trial), null, trial), ...gracefully(subject, trial)],
+    values: ({ returnMs }) => ({
+      'phases.recovery': `until recovered or ${formatDuration((isContainer ? GRACE_MS_MAX : GRACE_MS) + returnMs)}`,
+    }),
     ...ofNodes,
   }
   return [experiment]
@@ -76,11 +80,8 @@ function gracefully({ service, nodes }: Subject, { fault, control }: TimedExperi
 }
 
 /** A quick service is idle most of the time. A short delay on its busiest link has it at work when it has to stop. */
-function delayOf(
-  id: string,
-  { service, nodes }: Subject,
-  { control, runs }: EarlierResults,
-): { entry: ExperimentFault; after: string } | null {
+function delayOf(id: string, { service, nodes }: Subject, seen: EarlierResults): ExperimentFault | null {
+  const { control } = seen
   const [busiest] = (control?.links ?? [])
     .filter(({ link }) => endsOf(link)[0] === service.name && !control!.unused_links?.includes(link))
     .flatMap(({ link, periods: [usual] }) =>
@@ -90,16 +91,9 @@ function delayOf(
     .toSorted((a, b) => b.perMs - a.perMs)
   if (busiest === undefined) return null
   const { link, perMs } = busiest
-  const after = `${endsOf(link)[1]}-silent`
-  const mostMs = Math.min(DELAY_MS.most, patienceMsOn(link, runs.get(after)?.[0]) / 3)
+  const mostMs = Math.min(DELAY_MS.most, (timeoutMsOn(link, seen) ?? UNSEEN_TIMEOUT_MS) / 3)
   // Little's law
   const ms = Math.max(DELAY_MS.least, Math.min(mostMs, (WAITING_PER_REPLICA * nodes.length) / perMs))
   const keys = { fault: 'latency', target: link, latency: `${Math.round(ms)}ms` }
-  return { entry: { id: `${id}-busy`, keys, forMs: 2 * LEAD_MS }, after }
-}
-
-/** Returns how long a caller waits for an answer. @param silent the run in which it got none */
-function patienceMsOn(link: string, silent: Report | undefined): number {
-  const period = linkDuring(silent, link)
-  return period?.timeout?.ms ?? period?.waited_ms ?? UNSEEN_TIMEOUT_MS
+  return { id: `${id}-busy`, keys, forMs: 2 * LEAD_MS }
 }

@@ -1,16 +1,10 @@
-/** What earlier runs of a check-up have shown about links and requests. Later experiments are chosen and sized by it. */
+/** What earlier runs under load have shown about links and requests. */
 import type { Speaks } from '@shared/protocols/protocols'
 import type { LinkPeriod, LinkResult } from '@shared/run/figures/impact'
-import type { ExpectationResult, Report } from '@shared/run/report'
+import type { Report } from '@shared/run/report'
 import { judgedPeriod } from '../judged'
-import type { Experiment, EarlierResults, Subject } from './experiment'
-
-/**
- * Returns the first usable run of each of these experiments that has one; null = one of them is not over yet. Later runs
- * are left out, so that a plan stays the same.
- */
-export const firstRuns = (ids: readonly string[], { control, runs }: EarlierResults): Report[] | null =>
-  control !== null && ids.every((id) => runs.has(id)) ? ids.flatMap((id) => runs.get(id)![0] ?? []) : null
+import type { EarlierResults, Subject } from './experiment'
+import { type CheckedMetric, FINDING_OF } from './metrics'
 
 export const linkIn = (report: Report | null | undefined, link: string): LinkResult | undefined =>
   report?.links?.find((one) => one.link === link)
@@ -46,34 +40,10 @@ export function callsPerRequest(report: Report, link: string, fault: string | nu
   return requests && calls !== undefined ? calls / requests : null
 }
 
-/** Returns the timeout that a caller has used on a link in one of these runs, in ms; null = none was seen. */
-export const timeoutMsIn = (reports: readonly Report[], link: string): number | null =>
-  reports.flatMap((report) => linkDuring(report, link)?.timeout?.ms ?? [])[0] ?? null
+/** Whether a run has shown damage that outlasts its fault. */
+export const hasLastingDamage = ({ expectations }: Report): boolean =>
+  expectations.some(({ metric, held }) => held === false && FINDING_OF[metric as CheckedMetric] === 'no-recovery')
 
-type Limit = Pick<ExpectationResult, 'metric' | 'op' | 'link'>
-
-export const hasMissed = (reports: readonly Report[], { metric, op, link }: Limit): boolean =>
-  reports.some(({ expectations }) =>
-    expectations.some((one) => one.held === false && one.metric === metric && one.op === op && one.link === link),
-  )
-
-export const hasNoRecovery = (report: Report): boolean => hasMissed([report], { metric: 'recovery.from_heal' })
-
-/** What users lose while a fault lasts. Damage that outlasts it counts in every experiment. */
-const PASSING: readonly string[] = ['unavailability.longest', 'availability', 'response.p90', 'calls', 'connections']
-
-/**
- * Returns an experiment without the limits that a milder fault has broken already. Confirming them again would take runs,
- * and would teach nothing.
- */
-export function beyond(reports: readonly Report[], experiment: Experiment): Experiment {
-  const isKnown = (one: Limit): boolean => PASSING.includes(one.metric) && hasMissed(reports, one)
-  const ids = reports.flatMap(({ expectations }) =>
-    expectations.flatMap((one) => (one.fault !== undefined && one.held === false && isKnown(one) ? one.fault : [])),
-  )
-  return {
-    ...experiment,
-    expect: (trial) => experiment.expect(trial).filter((one) => !isKnown(one)),
-    ...(ids.length > 0 && { knownFrom: [...new Set(ids)] }),
-  }
-}
+/** Whether one of these experiments on a service has left lasting damage, which a harsher fault would only show again. */
+export const isKnownToLast = (service: string, names: readonly string[], { runs }: EarlierResults): boolean =>
+  names.some((name) => runs.get(`${service}-${name}`)?.some(hasLastingDamage))

@@ -6,7 +6,9 @@ import { formatDuration } from '@shared/yaml/units'
 import { deriveProcessFacts } from '@shared/result/facts/facts'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import { canRead, feedsIn, promisesOf } from '../base-plan'
+import { isBystander } from '../facts/uses'
 import type { Basis, TimedExperiment } from './experiment'
+import { getsWrongAnswers } from './measured'
 import { checkOf, type Written } from './metrics'
 
 /**
@@ -58,6 +60,21 @@ function processesGoOn({ plan, control, fault, returnMs }: TimedExperiment): Wri
     ...(hasWorker ? [{ metric: 'workers.resumed', fault, is: atMost(returnMs) } as const] : []),
     ...(feedsIn(control).length > 0 ? [{ metric: 'feeds.resumed', fault, is: atMost(returnMs) } as const] : []),
   ]
+}
+
+/**
+ * Returns the expectations without those that single requests have judged: retries, and what the requests get that use
+ * the broken service.
+ *
+ * @param service null = the fault is on no single service
+ */
+export function withoutMeasured(all: readonly Written[], service: string | null, { timeouts }: Basis): Written[] {
+  if (timeouts === null) return [...all]
+  return all.filter(({ metric, op }) => {
+    if (op === undefined) return !['calls', 'early_retries', 'abandoned_calls'].includes(metric)
+    if (metric === 'wrong_answers') return !getsWrongAnswers(op, timeouts)
+    return service !== null && isBystander(timeouts, op, service)
+  })
 }
 
 /** Returns the requests that are judged separately: those of each name, or else those of the users. */

@@ -13,6 +13,8 @@ export const RANKS = {
   timeouts: -2,
   'call-by-call': -1,
   control: 0,
+  // Many links or services at once.
+  together: 18,
   // A dependency, as its callers meet it.
   silent: 10,
   down: 20,
@@ -25,7 +27,8 @@ export const RANKS = {
   'cut-short': 46,
   throttled: 47,
   fallback: 48,
-  'just-in-time': 52,
+  'just-in-time': 49,
+  outage: 51,
   'too-late': 53,
   prolonged: 54,
   // More load than usual.
@@ -85,6 +88,8 @@ export interface ExperimentFault {
 
 export type TimedEntry = Required<Omit<ExperimentFault, 'endsEarlyMs'>>
 
+export type GroupId = `all-${'apis-failing' | 'stores-failing' | 'dead-connections' | 'outage' | 'restart'}`
+
 export interface Experiment {
   id: string
   name: Message
@@ -98,7 +103,7 @@ export interface Experiment {
   demand: Demand
   /** the ids of the experiments from whose runs it follows; until those are over, it is a placeholder */
   after?: string[]
-  /** It would tell nothing new, so it runs only if `--only` names it. This may change until its `after` are over. */
+  /** It would tell nothing new, so it runs only if `--only` names it. Later runs may change this. */
   onlyIfNamed?: boolean
   /** Returns how long the judged fault lasts, in ms. */
   lengthMs(basis: Basis): number
@@ -108,12 +113,20 @@ export interface Experiment {
   values?(trial: TimedExperiment): Record<string, string>
   /** Returns why a run without a finding has not put the system to the test; null = it has. */
   whyUnmet?(report: Report): Message | null
-  /** the ids of the milder experiments whose broken limits it leaves out; absent = it has all its limits */
-  knownFrom?: string[]
+  /** Single requests judge the requests that meet its fault. Unless it is named, it judges only the others, and what lasts. */
+  isMeasured?: boolean
+  /** the group that stands in for it, with the links that the group breaks for it. It runs if the group points at it */
+  group?: { id: GroupId; links: string[] } | undefined
+  /** only for a start without a dependency: the service has to get ready meanwhile */
+  mustNotWait?: boolean
+  /** only for a group: the ids of the experiments that it stands in for */
+  members?: string[]
   /** Returns its whole plan, if that has no load and no timeline. */
   planText?(basis: Basis): string
   /** the service or node that the fault takes away, if it has no other replica */
   onlyReplica?: string
+  /** only for a group: the services without another replica to which users send requests, and which it takes away */
+  singlePoints?: string[]
   /** the links without which no request can meet the fault; absent = that doesn't depend on links */
   links?: string[]
 }

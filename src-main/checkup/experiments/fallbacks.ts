@@ -2,17 +2,11 @@
 import { message } from '@shared/languages/message'
 import { linkNames } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
-import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
-import { judgedFault } from '../judged'
 import { isWorker, linksTowards } from '../paths'
-import { CALLS_MIN } from './call-limits'
 import { callsTo, without } from './dependencies'
-import { beyond, callsPerRequest, firstRuns, hasNoRecovery, inUse, linkDuring } from './earlier'
 import type { ExperimentFault, Family } from './experiment'
-
-/** A link has taken over if it carries this many times its usual calls, and more than chance explains. */
-const CALLS_FACTOR_MIN = 1.6
+import { afterFacts, reactionsOn } from './measured'
 
 /** With both gone, any request may fail. It must not hang or get a wrong answer, and the system has to recover. */
 export const withoutFallback: Family = (subject, seen) => {
@@ -23,15 +17,12 @@ export const withoutFallback: Family = (subject, seen) => {
     .filter((name) => !isWorker(name, plan))
   const ofCallers = linkNames(plan.cluster).filter((link) => above.includes(endsOf(link)[0]))
   const beside = ofCallers.filter((link) => !above.includes(endsOf(link)[1]) && !inbound.includes(link))
-  const after = [`${service.name}-down`]
-  const earlier = firstRuns(after, seen)
-  const hasTakenOver = (link: string): boolean => earlier!.some((down) => hasMoreCalls(link, down, seen.control!))
-  // A request that is repeated as a whole adds calls to all its links.
-  const isRepeated = earlier !== null && ofCallers.some((link) => above.includes(endsOf(link)[1]) && hasTakenOver(link))
-  const fallbacks = earlier
-    ? beside.filter((link) => hasTakenOver(link) && !(isRepeated && inUse([link], seen).length > 0))
-    : beside.slice(0, 1)
-  if (fallbacks.length === 0 || inUse(inbound, seen).length === 0 || earlier?.some(hasNoRecovery)) return []
+  const taken = inbound.flatMap((link) => reactionsOn(link, seen)).flatMap((reaction) => reaction.fallbacks)
+  const known = beside.filter((link) => taken.some((call) => call.link === link))
+  // Without a known fallback, a link that no request uses is the likeliest one.
+  const guess = beside.find((link) => seen.control?.unused_links?.includes(link)) ?? beside[0]
+  if (guess === undefined) return []
+  const fallbacks = known.length > 0 ? known : [guess]
 
   const id = `${service.name}-fallback`
   const { lengthMs, expect } = without(service.name, true)
@@ -46,9 +37,9 @@ export const withoutFallback: Family = (subject, seen) => {
     atMs: MARGIN_MS,
   }))
   return [
-    beyond(earlier ?? [], {
+    {
       id,
-      name: message.linkExperiments.names.fallback(service.name, earlier ? fallbacks : []),
+      name: message.linkExperiments.names.fallback(service.name, seen.control ? fallbacks : []),
       kind: 'fallback',
       service: endsOf(fallbacks[0]!)[1],
       link: fallbacks[0]!,
@@ -58,15 +49,8 @@ export const withoutFallback: Family = (subject, seen) => {
       expect: (trial) =>
         expect(trial).filter(({ metric }) => !['availability', 'unavailability.longest', 'calls'].includes(metric)),
       links: inbound,
-      after,
-    }),
+      ...afterFacts(subject),
+      onlyIfNamed: true,
+    },
   ]
-}
-
-function hasMoreCalls(link: string, report: Report, control: Report): boolean {
-  if (control.unused_links?.includes(link)) return report.unused_links?.includes(link) === false
-  const usual = callsPerRequest(control, link, null)
-  const during = callsPerRequest(report, link, judgedFault(report)!.id)
-  const calls = linkDuring(report, link)?.calls ?? 0
-  return usual !== null && during !== null && calls >= CALLS_MIN && during >= CALLS_FACTOR_MIN * usual
 }

@@ -9,7 +9,7 @@ export type Written = Partial<Record<'fault' | 'during' | 'phase' | 'group' | 'o
   is: string
 }
 
-const FINDING_OF = {
+export const FINDING_OF = {
   lost_writes: 'lost-writes',
   check: 'lost-writes',
   linearizable: 'stale-reads',

@@ -14,9 +14,10 @@ import { traitsOf } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import { duringFault, judgedPeriod } from '../judged'
 import { isWorker } from '../paths'
-import { firstRuns, hasNoRecovery, inUse, refusable, timeoutMsIn } from './earlier'
+import { hasLastingDamage, inUse, isKnownToLast, refusable } from './earlier'
 import { always } from './expectations'
 import type { ExperimentFault, Experiment, EarlierResults } from './experiment'
+import { afterFacts, breaksDown, timeoutMsOn } from './measured'
 import { BELOW, delayOfAnswers, roundToTens } from './timeouts'
 
 const say = message.linkExperiments
@@ -41,42 +42,40 @@ export function underLoad(plan: Plan, seen: EarlierResults): Experiment[] {
   const factor = Math.floor(Math.min(FACTOR_MAX, RATE_MAX / usualPerS))
   if (factor < 2) return []
   const spike = { ...loaded(SPIKE, plan, factor, []), name: say.names.spike(factor), whyUnmet: whyNoOverload }
-  const [first] = firstRuns([SPIKE], seen) ?? []
-  const spikes = first ? [spike] : [spike, ...lower(plan, factor)]
-  const ids = spikes.map(({ id }) => id)
+  const [isOver, isSent] = [seen.runs.has(SPIKE), Boolean(seen.runs.get(SPIKE)?.length)]
+  const milder = lower(plan, factor).map((one) => ({ ...one, onlyIfNamed: isSent || !isOver }))
   // The others would only show the same again.
-  if (firstRuns(ids, seen)?.some(hasNoRecovery)) return spikes
-  const sent = first || !seen.runs.has(SPIKE) ? factor : Math.min(factor, MILD_FACTOR)
+  const isKnown = [spike, ...milder].some(({ id }) => seen.runs.get(id)?.some(hasLastingDamage))
+  const sent = isSent || !isOver ? factor : Math.min(factor, MILD_FACTOR)
   const others = [...withDelays(plan, sent, seen), ...withErrors(plan, sent, seen)]
-  return [...spikes, ...others.map((one) => ({ ...one, after: [...ids, ...one.after!] }))]
+  return [spike, ...milder, ...others.map((one) => ({ ...one, onlyIfNamed: isKnown || one.onlyIfNamed === true }))]
 }
 
 /** Sends the requests of the spike in twice the time, which a busy computer may still manage. */
 function lower(plan: Plan, spikeFactor: number): Experiment[] {
   const factor = Math.floor(spikeFactor / 2)
   if (factor < 2) return []
-  const own = { name: say.names.spike(factor), lengthMs: () => 2 * SPIKE_MS, whyUnmet: whyNoOverload, after: [SPIKE] }
+  const own = { name: say.names.spike(factor), lengthMs: () => 2 * SPIKE_MS, whyUnmet: whyNoOverload }
   return [{ ...loaded('spike-lower', plan, factor, []), ...own }]
 }
 
 /** Slow dependencies lower the capacity, so queues build up even in a system that has kept up with the spike. */
 function withDelays(plan: Plan, factor: number, seen: EarlierResults): Experiment[] {
-  const { links, after, earlier } = lastLinks(linkNames(plan.cluster), () => 'slow', plan, seen)
+  const { links, ...choice } = lastLinks(linkNames(plan.cluster), 'silence', plan, seen)
   const id = 'spike-with-delays'
   const delays = links.map((link, at) => {
-    const ms = roundToTens(Math.min(DELAY_MS, BELOW * (timeoutMsIn(earlier, link) ?? Infinity)))
+    const ms = roundToTens(Math.min(DELAY_MS, BELOW * (timeoutMsOn(link, seen) ?? Infinity)))
     return delayOfAnswers(`${id}-${at + 1}`, { link, ms })
   })
   const name = say.names.spikeWithDelays(factor, calledOn(links))
-  return links.length === 0 ? [] : [{ ...loaded(id, plan, factor, delays), name, after }]
+  return links.length === 0 ? [] : [{ ...loaded(id, plan, factor, delays), name, ...choice }]
 }
 
 /** Hundreds of calls fail, which uses up what each failure leaks: a permit, a connection, or a place in a queue. */
 function withErrors(plan: Plan, factor: number, seen: EarlierResults): Experiment[] {
   const traitsOn = (link: string) =>
     traitsOf(plan.cluster.services.find(({ name }) => name === endsOf(link)[1])!.speaks)
-  const kindOn = (link: string): string => (traitsOn(link).hasStatuses ? 'failing' : 'errors')
-  const { links, after } = lastLinks(refusable(countedLinks(plan.cluster), seen), kindOn, plan, seen)
+  const { links, ...choice } = lastLinks(refusable(countedLinks(plan.cluster), seen), 'error', plan, seen)
   const id = 'spike-with-errors'
   const errors = links.map((target, at): ExperimentFault => ({
     id: `${id}-${at + 1}`,
@@ -89,26 +88,29 @@ function withErrors(plan: Plan, factor: number, seen: EarlierResults): Experimen
     },
   }))
   const name = say.names.spikeWithErrors(factor, calledOn(links))
-  return links.length === 0 ? [] : [{ ...loaded(id, plan, factor, errors), name, after }]
+  return links.length === 0 ? [] : [{ ...loaded(id, plan, factor, errors), name, ...choice }]
 }
 
 /**
- * Returns those of the links that end a chain of them, because their faults reach all links above. A service is left out
- * if the same fault has shown a missing recovery at the usual load, or if no request has met that fault.
- *
- * @param kindOn returns the kind of the experiment with that fault
+ * Returns those of the links that end a chain of them, because their faults reach all links above. A link is left out if
+ * the system is known to stay broken after such a fault. If that leaves none, the experiment needs no run.
  */
-function lastLinks(all: readonly string[], kindOn: (link: string) => string, plan: Plan, seen: EarlierResults) {
-  const used = inUse(all, seen).filter((link) => !isWorker(endsOf(link)[0], plan))
-  const last = deepestLinks(used)
-  const aloneOn = (link: string): string => `${endsOf(link)[1]}-${kindOn(link)}`
-  const after = [...new Set(last.map(aloneOn))]
-  const earlier = firstRuns([SPIKE, ...after], seen)
-  const isOpen = (link: string): boolean => {
-    const [own] = seen.runs.get(aloneOn(link)) ?? []
-    return own !== undefined && !hasNoRecovery(own)
+function lastLinks(
+  all: readonly string[],
+  failure: 'error' | 'silence',
+  plan: Plan,
+  seen: EarlierResults,
+): Pick<Experiment, 'after' | 'onlyIfNamed'> & { links: string[] } {
+  const ofUsers = all.filter((link) => !isWorker(endsOf(link)[0], plan))
+  const milder = failure === 'error' ? ['failing', 'errors'] : ['slow', 'just-in-time']
+  const open = deepestLinks(inUse(ofUsers, seen)).filter(
+    (link) => !breaksDown(link, failure, seen) && !isKnownToLast(endsOf(link)[1], milder, seen),
+  )
+  return {
+    links: open.length > 0 ? open : deepestLinks(ofUsers),
+    onlyIfNamed: open.length === 0,
+    ...afterFacts({ plan }),
   }
-  return { links: earlier ? last.filter(isOpen) : last, after, earlier: earlier ?? [] }
 }
 
 const calledOn = (links: readonly string[]): string[] => [...new Set(links.map((link) => endsOf(link)[1]))]
@@ -127,7 +129,7 @@ const loaded = (
   lengthMs: () => SPIKE_MS,
   expect: always,
   whyUnmet: whyNotSent,
-  after: [],
+  isMeasured: true,
 })
 
 const countOf = (report: Report, field: 'good' | 'total'): number =>

@@ -1,5 +1,6 @@
 /** The experiments on the replicas of a service that is no cluster, and on workers: they die, freeze, or are slow. */
 import { message } from '@shared/languages/message'
+import { has } from '@shared/plan/capabilities'
 import { linkTraits } from '@shared/run/figures/impact'
 import type { Report } from '@shared/run/report'
 import { promisesOf } from '../base-plan'
@@ -18,8 +19,8 @@ const SHARE_KEPT = 0.6
 /** A worker is held in its job for this long before it is killed. */
 const HELD_MS = 500
 
-export const onReplicas: Family = (subject, { control }) => {
-  const { service, nodes, inbound, ofNodes } = subject
+export const onReplicas: Family = (subject, { control, runs }) => {
+  const { service, nodes, inbound, ofNodes, isEntry, plan } = subject
   const { name } = service
   // The user's own stop command runs only in a plan that the user has written for it.
   if (service.hasPeers || service.control !== 'signals') return []
@@ -33,8 +34,14 @@ export const onReplicas: Family = (subject, { control }) => {
   })
   // The only replica of a dependency dies when that is down.
   const all = inbound.length > 0 ? [] : [atWork(dies(name, RETURN), subject, control)]
-  if (nodes.length === 1) return all.map((one) => ({ ...one, onlyReplica: name }))
-  return [...nodes.map(({ id }) => dies(id, FAILOVER)), ...(isChecked(subject) ? all : []), ...unwell(subject)]
+  const group = isEntry && has(plan, 'named-requests') ? { id: 'all-restart' as const, links: [] } : undefined
+  if (nodes.length === 1) return all.map((one) => ({ ...one, onlyReplica: name, group }))
+  // Replicas are alike. The next one dies only if the crash of the one before it has told nothing, as when nobody calls it.
+  const each = nodes.map(({ id }, at) => ({
+    ...dies(id, FAILOVER),
+    onlyIfNamed: at > 0 && runs.get(`${nodes[at - 1]!.id}-dies`)?.length !== 0,
+  }))
+  return [...each, ...(isChecked(subject) ? all : []), ...unwell(subject)]
 }
 
 /** Only a check shows what becomes of the job of a worker. */

@@ -1,14 +1,15 @@
 /** The experiments that delay the answers of a dependency to just below and just above the timeouts of its callers. */
 import { message } from '@shared/languages/message'
+import { requestsSent } from '@shared/workload/workload'
 import { formatDuration } from '@shared/yaml/units'
-import { keptWorking, endsOf } from '@shared/run/figures/impact'
-import type { Report } from '@shared/run/report'
-import { duringFault, judgedFault } from '../judged'
-import { stalled } from './bad-answers'
-import { noAbandonedCalls } from './call-limits'
-import { SLOW_CALL_MS, without } from './dependencies'
-import { areOnlyFeeds, beyond, callsPerRequest, firstRuns, inUse, linkIn, timeoutMsIn } from './earlier'
+import { endsOf } from '@shared/run/figures/impact'
+import { MARGIN_MS } from '../base-plan'
+import { isBystander } from '../facts/uses'
+import { isRare, noAbandonedCalls } from './call-limits'
+import { without } from './dependencies'
+import { areOnlyFeeds, inUse, linkIn } from './earlier'
 import type { ExperimentFault, Experiment, Family, EarlierResults, Subject } from './experiment'
+import { afterFacts, callsOn, isLast, isMeasured, neighboursOf, timeoutMsOn } from './measured'
 import { wholeSeconds } from './lengths'
 
 const say = message.linkExperiments.names
@@ -18,14 +19,10 @@ export const BELOW = 0.8
 /** A late answer is late by this much at least, so that work for callers that have left can show. */
 const LATE_MS_MIN = 400
 const ABOVE = 1.25
-/** Calls that are shorter than this don't pile up. */
-const PILING_MS_MIN = 200
-/** With a longer timeout, a silent dependency has shown the same. */
+/** With a shorter timeout, too few calls are open at once to fill a pool. */
+const PILING_MS_MIN = 800
+/** stands for a longer timeout, and for one that was not seen. More calls would be open than most pools allow */
 const TIMEOUT_MS_MAX = 3_000
-/** stands for the timeout until runs have shown it */
-const USUAL_TIMEOUT_MS = 1_500
-/** A request that takes this much longer has waited for the slow service. */
-const SLOWER_MS = 100
 
 interface Delay {
   link: string
@@ -33,54 +30,66 @@ interface Delay {
 }
 
 export const aroundTimeouts: Family = (subject, seen) => {
-  const { name } = subject.service
-  if (areOnlyFeeds(subject.inbound, seen)) return []
-  const links = inUse(subject.inbound, seen)
-  const after = [`${name}-silent`, `${name}-slow`, ...(stalled(subject, seen) ? [`${name}-stalled`] : [])]
-  const earlier = firstRuns(after, seen)
-  const [silent, slow] = after.map((id) => seen.runs.get(id)?.[0])
-  const below = links.flatMap((link): Delay[] => {
-    const timeoutMs = earlier ? timeoutMsIn(earlier, link) : USUAL_TIMEOUT_MS
-    if (timeoutMs === null || timeoutMs > TIMEOUT_MS_MAX) return []
-    const ms = roundToTens(BELOW * timeoutMs)
-    // The usual delay has piled up about as many calls, unless they timed out and a breaker stopped them.
-    const isNew = timeoutMs > SLOW_CALL_MS ? ms > ABOVE * SLOW_CALL_MS : ms >= PILING_MS_MIN && hasStopped(link, slow)
-    return isNew ? [{ link, ms }] : []
-  })
-  const above = links.flatMap((link): Delay[] => {
-    const timeoutMs = earlier ? (timeoutMsIn(earlier, link) ?? longestWaitMs(silent)) : USUAL_TIMEOUT_MS
-    if (timeoutMs === null || timeoutMs <= SLOW_CALL_MS || timeoutMs > TIMEOUT_MS_MAX) return []
-    return [{ link, ms: roundToTens(Math.max(ABOVE * timeoutMs, timeoutMs + LATE_MS_MIN)) }]
-  })
-  const users = usersOf(links, seen, slow)
-  return (
-    [
-      ['just-in-time', below],
-      ['too-late', above],
-    ] as const
-  )
-    .filter(([, delays]) => delays.length > 0)
-    .map(([kind, delays]) => {
-      const text = (kind === 'too-late' ? say.tooLate : say.justInTime)(name, earlier && longestOf(delays))
-      return beyond(earlier ?? [], { ...delayed(subject, kind, delays, users), name: text, after })
-    })
+  const { service, inbound } = subject
+  if (inbound.length === 0) return []
+  const used = inUse(inbound, seen)
+  const delaysOf = (msOf: (timeoutMs: number) => number): Delay[] =>
+    (used.length > 0 ? used : inbound).map((link) => ({
+      link,
+      ms: roundToTens(msOf(timeoutMsOn(link, seen) ?? Infinity)),
+    }))
+  const below = delaysOf((ms) => BELOW * Math.min(ms, TIMEOUT_MS_MAX))
+  const above = delaysOf((ms) => (ms === Infinity ? ABOVE * TIMEOUT_MS_MAX : Math.max(ABOVE * ms, ms + LATE_MS_MIN)))
+  const longestTimeoutMs = Math.max(...below.map(({ link }) => timeoutMsOn(link, seen) ?? Infinity))
+  const { delayed: slow } = message.checkups.experiments.ofDependency
+  const isOpen = used.length > 0 && !areOnlyFeeds(inbound, seen)
+  return [
+    {
+      ...delayed(subject, 'just-in-time', below, seen),
+      name: (longestTimeoutMs <= TIMEOUT_MS_MAX ? say.justInTime : slow)(service.name, longestOf(below)),
+      onlyIfNamed: !isOpen || !mayCrowdOut(subject, seen),
+    },
+    {
+      ...delayed(subject, 'too-late', above, seen),
+      name: (longestTimeoutMs < Infinity ? say.tooLate : slow)(service.name, longestOf(above)),
+      onlyIfNamed: !isOpen || isMeasured(subject, seen),
+    },
+  ]
 }
 
 /**
- * The requests that call the service may fail or be late, as often as they call it. The others must go on working.
- *
- * @param users the names of the former
+ * Whether calls to a service can pile up while other requests need the same callers. A slow service at the end of a chain
+ * makes those above it slow too, so these count only if their callers wait long.
  */
+function mayCrowdOut(subject: Subject, seen: EarlierResults): boolean {
+  const { service, inbound, plan } = subject
+  const { timeouts } = seen
+  const isAtEnd = isLast(subject, seen)
+  if (timeouts === null) return isAtEnd && isMeasured(subject, seen) && requestsSent(plan).length > 1
+  const mayPileUp = (link: string): boolean => {
+    const awaited = callsOn(link, seen).filter(({ request, is_late, no_wait }) => request && !is_late && !no_wait)
+    const timeoutMs = timeoutMsOn(link, seen) ?? 0
+    const isLong = isAtEnd ? timeoutMs >= PILING_MS_MIN : timeoutMs > TIMEOUT_MS_MAX
+    return awaited.length > 0 && !isRare(link, seen) && (isLong || awaited.some(({ blocks_others }) => blocks_others))
+  }
+  return inUse(inbound, seen).some(mayPileUp) && neighboursOf(service.name, timeouts).length > 0
+}
+
+/** The requests that call the service may fail or be late, as often as they call it. The others must go on working. */
 function delayed(
   subject: Subject,
   kind: 'just-in-time' | 'too-late',
   delays: Delay[],
-  users: string[],
+  { control, timeouts }: EarlierResults,
 ): Omit<Experiment, 'name'> {
   const { name } = subject.service
   const id = `${name}-${kind}`
   const links = delays.map(({ link }) => link)
   const { demand, lengthMs, expect } = without(name, false)
+  const isSpared = (op: string): boolean =>
+    timeouts
+      ? isBystander(timeouts, op, name)
+      : links.every((link) => linkIn(control, link)?.used_by?.includes(op) === false)
   return {
     id,
     kind,
@@ -88,12 +97,14 @@ function delayed(
     ...(links.length === 1 && subject.inbound.length > 1 && { link: links[0]! }),
     entries: delays.map((delay, at) => delayOfAnswers(at === 0 ? id : `${id}-${at + 1}`, delay)),
     demand,
-    lengthMs: (basis) => Math.max(lengthMs(basis), wholeSeconds(2 * longestOf(delays))),
+    lengthMs: (basis) => Math.max(lengthMs(basis), wholeSeconds(longestOf(delays) + 2 * MARGIN_MS)),
     expect: (trial) => [
-      ...expect(trial).filter(({ metric, op = '' }) => metric === 'wrong_answers' || !users.includes(op)),
+      ...expect(trial).filter(({ metric, op }) => op === undefined || metric === 'wrong_answers' || isSpared(op)),
       ...(kind === 'too-late' ? noAbandonedCalls(links, trial) : []),
     ],
     links,
+    isMeasured: true,
+    ...afterFacts(subject),
   }
 }
 
@@ -106,32 +117,3 @@ export const delayOfAnswers = (id: string, { link, ms }: Delay): ExperimentFault
 })
 
 export const roundToTens = (ms: number): number => Math.round(ms / 10) * 10
-
-/** Whether a caller made clearly fewer calls during the fault of a run than before it. */
-function hasStopped(link: string, report: Report | undefined): boolean {
-  if (report === undefined) return false
-  const [usual, during] = [null, judgedFault(report)!.id].map((fault) => callsPerRequest(report, link, fault))
-  return usual != null && during != null && during < 0.7 * usual
-}
-
-/**
- * Returns how long users waited at most for an answer without the service, which no timeout of theirs exceeds. Many
- * drivers keep their connection when they give up, so that the lab sees no timeout. null = users gave up first
- */
-function longestWaitMs(silent: Report | undefined): number | null {
-  const requests = silent ? duringFault(silent) : []
-  const hasHung = silent?.expectations.some(({ metric, held }) => metric === 'response.p90' && held === false)
-  if (hasHung || requests.length === 0 || requests.some(({ real_ends }) => real_ends)) return null
-  return Math.max(...requests.map(({ response_ms }) => response_ms.max ?? 0))
-}
-
-/** Returns the names of the requests that use these links. If the baseline doesn't tell, they are those that a delay slowed. */
-function usersOf(links: readonly string[], { control }: EarlierResults, slow: Report | undefined): string[] {
-  const known = links.map((link) => linkIn(control, link)?.used_by ?? null)
-  if (!known.includes(null)) return known.flatMap((names) => names!)
-  return (control?.impact?.[0]?.requests ?? []).flatMap(({ name, response_ms: usual }) => {
-    const during = slow && duringFault(slow).find((one) => one.name === name)
-    const isSpared = during && keptWorking(during) && (during.response_ms.max ?? 0) < (usual.max ?? 0) + SLOWER_MS
-    return isSpared ? [] : name
-  })
-}

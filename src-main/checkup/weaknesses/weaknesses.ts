@@ -10,7 +10,7 @@ import type { Weakness } from '@shared/checkup/weaknesses'
 import { type FindingKind, FINDINGS, type WeaknessKind } from '@shared/vocabulary/checkup'
 import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
-import { type Count, countsOf, isConfirmed, isFresh, missedFor } from '../findings'
+import { type Count, countsOf, isConfirmed, isFresh, isOnRecord, missedFor } from '../findings'
 import { type ExperimentRuns, caveatOf } from '../rows'
 import type { Explanation } from './cause'
 import { WEAKNESS_RULES } from './causes'
@@ -35,7 +35,7 @@ export function diagnosisOf(
   const parts = rows.flatMap((row) => {
     const attempt = attempts.find(({ id }) => id === row.id)
     if (attempt === undefined) return []
-    return row.state === 'single-point' ? [singlePoint(row, attempt)] : partsOf(attempt, observed)
+    return row.state === 'single-point' ? singlePoints(row, attempt) : partsOf(attempt, observed)
   })
   return {
     weaknesses: [...Array.from(Map.groupBy(parts, ({ id }) => id).values(), merged), ...known].sort(byRank),
@@ -76,7 +76,7 @@ function partsOf(attempt: ExperimentRuns, observed: CheckupObservations): Part[]
         const part = partOf(kind, { ...found, seen }, run, attempt.id, counts)
         const count = counts.find(({ finding }) => finding === part.finding)!
         // The fresh system may have confirmed the finding by other symptoms, such as another check.
-        const isOnlyWarm = !found.symptoms.some((symptom) => onFresh.has(keyOf(symptom)))
+        const isOnlyWarm = !found.symptoms.some((symptom) => onFresh.has(keyOf(symptom)) || isOnRecord(symptom))
         parts.push(
           isOnlyWarm
             ? withCaveat({ ...part, confirmed: false }, message.checkupAgenda.onlyWarm)
@@ -135,14 +135,14 @@ const named = (kind: WeaknessKind, place: string, title: Text): Pick<Weakness, '
   title,
 })
 
-function singlePoint({ id, sentence, runs }: CheckupRow, { experiment }: ExperimentRuns): Part {
-  const service = experiment.onlyReplica ?? experiment.entries[0]!.keys.target
-  return {
+function singlePoints({ id, sentence, runs }: CheckupRow, { experiment }: ExperimentRuns): Part[] {
+  const services = experiment.singlePoints ?? [experiment.onlyReplica ?? experiment.entries[0]!.keys.target]
+  return services.map((service) => ({
     ...named('single-point', service, say.title.singlePoint(service)),
     advice: say.advice['single-point'],
     ...{ sentence, finding: null, confirmed: true, shown_by: [{ row: id, finding: null }] },
     ...{ run: runs.at(-1)!, requests: [], service },
-  }
+  }))
 }
 
 const rankOf = (finding: FindingKind | null): number => (finding === null ? FINDINGS.length : FINDINGS.indexOf(finding))

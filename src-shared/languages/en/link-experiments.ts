@@ -22,6 +22,13 @@ export const linkExperiments = {
     tooLate: (service: string, ms: number | null) => `${service} answers after the timeout${later(ms)}`,
     fallback: (service: string, links: string[]) =>
       `${service} is down, and its fallback ${links.length > 0 ? `(${listed(links)}) ` : ''}doesn’t answer`,
+    outage: (service: string, ms: number) => `${service} refuses connections for ${duration(ms)}`,
+    allDeadConnections: (services: string[]) => `The connections to ${listed(services)} die silently`,
+    allResetting: (services: string[]) => `${listed(services)} reset their connections`,
+    allFailing: (services: string[]) => `${listed(services)} answer with errors`,
+    allAway: (services: string[]) => `${listed(services)} have a long outage`,
+    allRestart: (services: string[], areAlone: boolean) =>
+      `A crash of ${listed(services)}${areAlone ? ', and a start while dependencies are down' : ''}`,
     spike: (factor: number) => load(factor),
     spikeWithDelays: (factor: number, services: string[]) =>
       `${load(factor)}, with slow answers from ${listed(services)}`,
@@ -38,5 +45,8 @@ export const linkExperiments = {
   keptUp: (perS: number) =>
     `The system kept up with ${plural(perS, 'request')} per second. It was not overloaded, so this doesn’t show whether it recovers from overload.`,
   notSent: 'This computer was too busy to send the additional load in time.',
+  causeIn: (ids: string[]) => `The cause is named under ${listed(ids)}.`,
+  causeOpen: (ids: string[]) => `The cause is not known until ${listed(ids)} ${ids.length === 1 ? 'has' : 'have'} run.`,
+  /** only in stored check-ups */
   knownFrom: (ids: string[]) => `What ${listed(ids)} had already shown was not judged again.`,
 }

@@ -33,6 +33,8 @@ export const recovering = {
 
   ended: (steadyMs: number) =>
     `The recovery phase ends, because the requests sent over ${duration(steadyMs)} have shown steady service.`,
+  givenUp: (nodes: readonly string[]) =>
+    `The recovery phase ends early, because ${listed(nodes)} exited and nothing will start ${nodes.length === 1 ? 'it' : 'them'} again.`,
   limitReached: (waiting: string) => `The recovery phase has reached its limit while ${waiting}.`,
   atMost: (time: string) => `at most ${time}`,
   mayEndFrom: (fromMs: number) =>

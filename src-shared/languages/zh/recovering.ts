@@ -32,6 +32,7 @@ export const recovering: typeof en.recovering = {
   },
 
   ended: (steadyMs) => `连续 ${duration(steadyMs)} 内发出的请求表明服务已稳定，恢复阶段结束。`,
+  givenUp: (nodes) => `${listed(nodes)} 已退出且不会再被启动，恢复阶段提前结束。`,
   limitReached: (waiting) => `恢复阶段已到上限，此时仍在${waiting}。`,
   atMost: (time) => `最长 ${time}`,
   mayEndFrom: (fromMs) => `系统恢复后运行即结束：不早于 ${duration(fromMs)}，最迟为上述时长。`,

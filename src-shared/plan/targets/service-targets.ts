@@ -1,4 +1,4 @@
-/** Parses targets that name services or their nodes: `web`, `web1`, `web->db`, `web<->leader`, `1 of web`. */
+/** Parses targets that name services or their nodes: `web`, `web1`, `web->db`, `web<->leader`, `1 of web`, `web->db, web->cache`. */
 import { message } from '../../languages/message'
 import { setWords } from '../../services/names'
 import type { PlanService } from '../../services/service'
@@ -10,6 +10,8 @@ import { callLinks, carriesData, linkNames, serviceOf } from '../topology/servic
 import { parseNodeSet } from './node-set'
 import { votersOf } from './outage'
 import { isRole, followerNumber } from './roles'
+
+type Link = Extract<Target, { kind: 'links' }>['links'][number]
 
 const say = message.services.plan
 
@@ -30,6 +32,8 @@ export function parseServiceTarget(
   const names = [...new Set(services.flatMap(({ name, nodes: ids }) => [name, ...ids]))]
   if (ROLES.test(text) && !services.some(({ isLed }) => isLed))
     return { ok: false, message: say.noLeader(text), suggestion: anyOf(services.map(({ name }) => name)) }
+  const parts = text.split(',')
+  if (parts.length > 1 && parts.every((part) => LINK.test(part))) return parseLinks(text, parts, nodes, services)
   const [, from, arrow, to] = LINK.exec(text) ?? []
   if (from !== undefined && to !== undefined)
     return arrow === '<-'
@@ -40,6 +44,22 @@ export function parseServiceTarget(
   if (/^[\w.-]+$/.test(text) && ![...names, ...setWords].includes(text))
     return { ok: false, message: say.unknownService(text, names), suggestion: nearestWord(text, names) }
   return parseNodeSet(text, nodes, services)
+}
+
+/** Returns null if one of the links needs no names of services. */
+function parseLinks(
+  text: string,
+  parts: readonly string[],
+  nodes: readonly PlanNode[],
+  services: readonly PlanService[],
+): FieldReading<Target> | null {
+  const links = new Map<string, Link>()
+  for (const part of parts) {
+    const read = parseServiceTarget(part.trim(), nodes, services)
+    if (!read?.ok) return read && { ...read, suggestion: null }
+    if (read.value.kind === 'links') for (const link of read.value.links) links.set(`${link.from} ${link.to}`, link)
+  }
+  return { ok: true, value: { text, kind: 'links', links: [...links.values()] } }
 }
 
 function parseLink(

@@ -1,0 +1,92 @@
+/**
+ * A group breaks many links or services in one run, and stands in for the experiments that break one each. Most systems
+ * pass it. Otherwise its records point at some of its members, whose runs then tell the cause.
+ */
+import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
+import type { Plan } from '@shared/plan/plan'
+import type { Report } from '@shared/run/report'
+import { MARGIN_MS } from '../base-plan'
+import { always } from './expectations'
+import { type EarlierResults, type Experiment, type GroupId, judgedKeys, single } from './experiment'
+import { startMsOf, wholeSeconds } from './lengths'
+import { afterFacts } from './measured'
+import { startEntries, startLengthMs } from './starts'
+import { type Member, suspectsIn } from './suspects'
+
+const say = message.linkExperiments.names
+
+type Grouping = (id: GroupId, members: Member[]) => Omit<Experiment, 'service'>
+
+const GROUPS: Record<GroupId, Grouping> = {
+  'all-dead-connections': onLinks((services) => say.allDeadConnections(services)),
+  'all-stores-failing': onLinks((services) => say.allResetting(services)),
+  'all-apis-failing': onLinks((services) => say.allFailing(services)),
+  'all-restart': restart,
+  'all-outage': (id, members) => ({ ...onLinks((services) => say.allAway(services))(id, members), kind: 'outage' }),
+}
+
+export const isGroup = (id: string): boolean => Object.hasOwn(GROUPS, id)
+
+/** Returns the experiments and then their groups. A member needs a run only if it is alone, or if its group points at it. */
+export function inGroups(all: readonly Experiment[], plan: Plan, seen: EarlierResults): Experiment[] {
+  const needed = new Set<Experiment>()
+  const groups = (Object.keys(GROUPS) as GroupId[]).flatMap((id): Experiment[] => {
+    const members = all.filter((one): one is Member => one.group?.id === id)
+    if (members.length === 0) return []
+    const isAlone = members.length === 1
+    for (const member of isAlone ? members : followersOf(members, seen.runs.get(id), plan, seen)) needed.add(member)
+    const own = { service: null, members: members.map((one) => one.id), isMeasured: true, onlyIfNamed: isAlone }
+    return [{ ...GROUPS[id](id, members), ...own, ...afterFacts({ plan }) }]
+  })
+  return [...all.map((one) => (one.group ? { ...one, onlyIfNamed: !needed.has(one) } : one)), ...groups]
+}
+
+/** @param reports the usable runs of the group; undefined = it is not over yet */
+function followersOf(members: Member[], reports: readonly Report[] | undefined, plan: Plan, seen: EarlierResults) {
+  if (reports?.length === 0) return members
+  return (reports ?? []).flatMap((report) => suspectsIn(report, members, plan, seen))
+}
+
+const linksOf = (members: readonly Member[]): string[] => members.flatMap(({ group }) => group.links)
+
+const servicesOf = (members: readonly Member[]): string[] => [...new Set(members.map(({ service }) => service!))]
+
+/** The fault of the members acts on all their links. Any request may fail meanwhile. */
+function onLinks(nameOf: (services: string[]) => Message): Grouping {
+  return (id, members) => ({
+    ...single(id, { ...judgedKeys(members[0]!)!, target: linksOf(members).join(', ') }),
+    name: nameOf(servicesOf(members)),
+    kind: 'together',
+    demand: { kind: 'recovery' },
+    links: linksOf(members),
+    lengthMs: members[0]!.lengthMs,
+    expect: (trial) => [
+      ...always(trial),
+      ...members
+        .flatMap((member) => member.expect(trial))
+        .filter(({ metric, link }) => metric === 'connections' && linksOf(members).includes(link!)),
+    ],
+  })
+}
+
+/** The services crash together, and each starts without the dependencies that it used in its first start. */
+function restart(id: GroupId, members: Member[]): Omit<Experiment, 'service'> {
+  const [services, links] = [servicesOf(members), linksOf(members)]
+  const singlePoints = members.flatMap(({ demand, onlyReplica }) => (demand.kind === 'return' && onlyReplica) || [])
+  return {
+    id,
+    name: say.allRestart(services, links.length > 0),
+    kind: 'together',
+    entries: startEntries(id, services.join(', '), links),
+    demand: { kind: 'restart' },
+    singlePoints,
+    lengthMs: ({ control }) => {
+      const startsMs = services.map((name) => startMsOf(name, control))
+      // They share the processors, of which there are at least two.
+      const togetherMs = Math.max(...startsMs, startsMs.reduce((sum, ms) => sum + ms, 0) / 2)
+      return startLengthMs(wholeSeconds(togetherMs + MARGIN_MS))
+    },
+    expect: (trial) => [...always(trial), { metric: 'exits', fault: id, is: '== 0' }],
+  }
+}

@@ -1,0 +1,100 @@
+/** Reads from the run of a group which of its members have to run by themselves. */
+import type { Plan } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/topology/services'
+import { endsOf } from '@shared/run/figures/impact'
+import type { ExpectationResult, Report } from '@shared/run/report'
+import { isBystander, usersOfLink } from '../facts/uses'
+import { judgedFault } from '../judged'
+import { aftermathIn, factsOf, stillFailing } from '../weaknesses/evidence'
+import { linkDuring } from './earlier'
+import type { EarlierResults, Experiment } from './experiment'
+import { type CheckedMetric, checkOf } from './metrics'
+import { SUPERVISOR_MS } from './starts'
+
+export type Member = Experiment & { group: NonNullable<Experiment['group']> }
+
+/** Returns the members that may explain a missed limit, and those that the run has not put to their test. */
+export function suspectsIn(report: Report, members: Member[], plan: Plan, seen: EarlierResults): Member[] {
+  const missed = report.expectations.filter(({ held }) => held === false)
+  const blamed = missed.flatMap((symptom) => {
+    const own = suspectsOf(symptom, { report, members, plan, seen })
+    return own.length > 0 ? own : members
+  })
+  // A single point of failure is named only by a row without a finding.
+  const entries = missed.length > 0 ? members.filter(({ demand }) => demand.kind === 'return') : []
+  return [...blamed, ...entries, ...members.filter((member) => wasSpared(member, report) || hasWaited(member, report))]
+}
+
+interface Case {
+  report: Report
+  members: Member[]
+  plan: Plan
+  seen: EarlierResults
+}
+
+function suspectsOf(symptom: ExpectationResult, one: Case): Member[] {
+  const { report, members, plan } = one
+  const { metric, link, op, places = [] } = symptom
+  const onLinks = (isMeant: (own: string) => boolean): Member[] =>
+    members.filter(({ group }) => group.links.some(isMeant))
+  const services = places.map((place) => serviceOf(plan.cluster, place)?.name)
+  switch (metric as CheckedMetric) {
+    case 'connections':
+      return onLinks((own) => own === link)
+    case 'workers.resumed':
+    case 'feeds.resumed':
+      return onLinks((own) => places.includes(own))
+    case 'exits':
+      return onLinks((own) => services.includes(endsOf(own)[0]))
+    case 'exits.final':
+      // The links behind a dead process carry no calls, so their callers may be broken too.
+      return [
+        ...onLinks((own) => services.includes(endsOf(own)[0]) || !worksAgain(own, report)),
+        ...members.filter(({ group, service }) => group.links.length === 0 && services.includes(service!)),
+      ]
+    case 'recovery.from_heal': {
+      const used = usedBy(
+        stillFailing(report).map(({ name }) => name),
+        one,
+      )
+      const broken = used.filter(({ group }) => group.links.some((own) => !worksAgain(own, report)))
+      return broken.length > 0 ? broken : used
+    }
+    default:
+      return usedBy([op ?? checkOf(symptom, report)?.each ?? []].flat(), one)
+  }
+}
+
+/** Returns the members whose fault these requests can meet. */
+function usedBy(requests: readonly string[], { members, seen: { timeouts } }: Case): Member[] {
+  if (timeouts === null) return members
+  const isUsed = (link: string): boolean => {
+    const users = usersOfLink(timeouts, link)
+    // Any request may depend on a link that none causes calls on, such as a feed.
+    return users.length === 0 || users.some((name) => requests.includes(name))
+  }
+  return members.filter(({ group, service }) =>
+    group.links.length > 0 ? group.links.some(isUsed) : requests.some((name) => !isBystander(timeouts, name, service!)),
+  )
+}
+
+/** Whether most calls on a link got good answers while requests were still failing. */
+function worksAgain(link: string, report: Report): boolean {
+  const after = aftermathIn(report)?.links.find((one) => one.link === link)
+  if (after === undefined || after.received_bytes === 0 || after.errors) return false
+  return after.calls === undefined || 2 * ((after.failed ?? 0) + after.given_up) < after.calls
+}
+
+/** Fewer failed calls open no breaker. */
+const FAILURES_MIN = 5
+
+/** Whether hardly a call got the errors of a member, because its requests had failed at another one before. */
+const wasSpared = ({ group }: Member, report: Report): boolean =>
+  group.id === 'all-apis-failing' && group.links.some((link) => (linkDuring(report, link)?.calls ?? 0) < FAILURES_MIN)
+
+/** Whether a service was not ready while its links refused, although it must not wait for the one of this member. */
+function hasWaited({ mustNotWait, service }: Member, report: Report): boolean {
+  const untilMs = judgedFault(report)?.undone_ms ?? Infinity
+  const own = factsOf(report, 'exited').filter((exit) => exit.service === service)
+  return mustNotWait === true && own.some(({ back_ms }) => (back_ms ?? Infinity) > untilMs - SUPERVISOR_MS)
+}
