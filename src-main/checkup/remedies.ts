@@ -28,7 +28,7 @@ export function remediedBy(
   basis: Basis,
 ): (one: Experiment) => boolean {
   const [report] = runs.get(TIMEOUTS_ID) ?? []
-  const weaknesses = report?.timeouts && all.length > 0 ? resultOfFacts(report, basis).weaknesses : []
+  const weaknesses = report && basis.timeouts && all.length > 0 ? resultOfFacts(report, basis).weaknesses : []
   const isWeak = ({ service }: Experiment): boolean =>
     weaknesses.some(({ link, ...one }) => (link ? endsOf(link)[1] : one.service) === service)
   // Without `in`, a remedy is meant for any experiment. The plainest ones are enough to try it.

@@ -29,7 +29,7 @@ export interface PlanParts {
   named?: NamedTargets
 }
 
-const targetText = text({ help: message.planFields.entry.target, maxLength: 100 })
+const targetText = text({ help: message.planFields.entry.target, maxLength: 4_000 })
 /** A list `[n1, n2]` means the same as `n1 or n2`. */
 export const entryTarget: typeof targetText = {
   ...targetText,
