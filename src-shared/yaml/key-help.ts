@@ -46,6 +46,7 @@ const OTHER_KEYS: Record<string, Text> = {
   'callByCall.budget': message.attempts.help.budget,
   timeouts: message.timeouts.help.section,
   'timeouts.requests': message.timeouts.help.requests,
+  'callByCall.late': message.attempts.help.late,
   'timeouts.links': message.timeouts.help.links,
   'timeouts.latency': message.timeoutValues.help.latency,
   slos: sections.slos,

@@ -81,6 +81,7 @@ title: Call by call
 callByCall:
   requests: [a]
   faults: [{ link: a->b, call: COMMIT, fault: lost-answer }]
+  late: [a->b]
   budget: {}
 ---
 faultline: 1

@@ -34,6 +34,9 @@ const STRICT_BUDGET_MS = 600_000
 /** Of a check-up's own budget, each run gets this share at most. */
 const BUDGET_SHARE = 0.4
 
+/** How long the search waits for an effect where users wait for all calls. */
+const SHORT_SETTLE_MS = 1_000
+
 /** Which calls a run asks about; absent = all. */
 export type Scope = Partial<Omit<Extract<Retest, { kind: 'timeouts' }>, 'kind'>>
 
@@ -84,6 +87,7 @@ const SEARCH: Experiment = {
     return planWith(basis, texts.callReport.title, NO_FINDING, 'callByCall', {
       requests: requestNames(basis),
       ...(late.length > 0 && { late }),
+      ...(basis.timeouts && !hasLateWork(basis.timeouts) && { settle: formatDuration(SHORT_SETTLE_MS) }),
       budget: { time: formatDuration(SEARCH.lengthMs(basis)) },
     })
   },
@@ -113,6 +117,12 @@ export function linksRetriedWhenLate({ links }: Pick<Timeouts, 'links'>): string
     (wholeWaitMs(call) ?? 0) < 2 * LONGEST_MS
   return links.filter(({ calls }) => calls.some(isRetried)).map(({ link }) => link)
 }
+
+/** Whether the system may go on working after its answer: it has queues or polls, or not all its calls are known. */
+const hasLateWork = ({ links, requests, inconclusive }: Timeouts): boolean =>
+  inconclusive !== null ||
+  links.some(({ calls }) => calls.some(({ is_late, request, no_wait }) => is_late || no_wait || request === null)) ||
+  requests.some(({ calls }) => calls.some(({ is_awaited }) => !is_awaited))
 
 function budgetMsOf({ base, each, max }: typeof BUDGETS_MS.search, count: number, basis: Basis): number {
   const usualMs = basis.isStrict ? STRICT_BUDGET_MS : Math.min(max, base + each * count)

@@ -116,6 +116,16 @@ describe('single faults', () => {
     expect(attempts.map(({ faults }) => faults[0]!.as)).toEqual(['silence', 'silence', undefined])
   })
 
+  it('include a silent answer to each write on a link that is named as late', () => {
+    const handle: Handler = (web) => [reads(web), charges(web)].at(-1)
+    const late = (link: string) =>
+      withFaults(search({ handle }, planWith(`{ requests: [order], late: [${link}] }`))).filter(
+        ({ faults }) => faults[0]!.as,
+      )
+    expect(late('web->pay').map(nameOf)).toEqual(['lost-answer pay POST /charges'])
+    expect(late('web->db')).toEqual([])
+  })
+
   it('spare the calls of the idle system', () => {
     const attempts = search({ handle: charges, background: (web) => web.insert('heartbeats') })
     expect(withFaults(attempts).map(nameOf)).toEqual(tried(charges))

@@ -47,11 +47,33 @@ it('answers also come late where a caller repeats a call only after its timeout'
   const link = (name: string, reset: number, silence: number, ms: number | null = 500) => ({
     link: name,
     calls: [
-      { waits: { answer: { ms } }, after: { reset: { total: reset }, silence: { total: silence, attempts: silence, pauses_ms: [] } } },
+      {
+        waits: { answer: { ms } },
+        after: { reset: { total: reset }, silence: { total: silence, attempts: silence, pauses_ms: [] } },
+      },
     ],
   })
   const links = [link('a->late', 1, 2), link('a->always', 3, 3), link('a->never', 1, 1), link('a->slow', 1, 3, 7_000)]
   expect(linksRetriedWhenLate({ links } as never)).toEqual(['a->late'])
+})
+
+it('the search waits less for effects if users wait for all calls', async () => {
+  const settleMsWith = async (is_awaited: boolean) => {
+    const requests = [{ name: 'order', to: 'orders', calls: [{ link: 'orders->payments', depth: 0, is_awaited }] }]
+    const timeouts = {
+      links: [],
+      flags: [],
+      not_measured: [],
+      uses: [],
+      inconclusive: null,
+      requests,
+      took_ms: 1,
+      longest_wait_ms: 1,
+    }
+    const draw = (id: string) => (id === 'timeouts' ? { more: { timeouts } as never } : {})
+    return (await checkedUp('ticket-shop', draw, { only: ['call-by-call'] })).allPlans[1]!.callByCall!.settleMs
+  }
+  expect([await settleMsWith(true), await settleMsWith(false)]).toEqual([1_000, 3_000])
 })
 
 it('a finding after a restart is a weakness of the service', async () => {
