@@ -2,14 +2,14 @@
 import { stringify } from 'yaml'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import type { Message } from '@shared/languages/text'
+import type { Message, Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import { applyEdits, removeValue, setValue } from '@shared/yaml/edit'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan, TimelineEntry } from '@shared/plan/plan'
 import { formatDuration } from '@shared/yaml/units'
 import { SENTENCE_CHARS_MAX, SERVICE_CHARS_MAX } from '@shared/plan/sections/fields'
-import { preventedBy } from '@shared/checkup/document/rows'
+import { checkupCommand, preventedBy } from '@shared/checkup/document/rows'
 import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
 import { objectiveOf } from '@shared/run/figures/slo'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
@@ -20,6 +20,8 @@ import { descriptionFor, type Systems } from '@shared/descriptions/in-plan'
 import { servicesUsing } from '@shared/descriptions/setting-use'
 import type { FindingKind, WeaknessKind } from '@shared/vocabulary/checkup'
 import { inLine } from './base-plan'
+import { TIMEOUTS_ID } from './experiments/experiment'
+import { experimentUnderLoad, isMetByUsers } from './facts/under-load'
 import { duringFault, judgedFault } from './judged'
 import { aftermathIn, endingOf, isHurt } from './weaknesses/evidence'
 
@@ -34,6 +36,8 @@ export interface Sources {
   /** returns null for a run that is gone */
   reportOf: (run: string) => Report | null
   systems: Systems
+  /** returns the plan that its experiments share, from today's description, or why there is none */
+  basePlan: () => string | { refusal: Message }
 }
 
 /** Only a check of the data shows these, after the run. */
@@ -46,6 +50,14 @@ const BETWEEN_SERVICES: readonly WeaknessKind[] = [
   'retry-after-ignored',
   'ignores-stop',
 ]
+/** What users notice of a weakness that no load has shown; for the other kinds, errors. */
+const SYMPTOMS: Partial<Record<WeaknessKind, keyof typeof story.complaints>> = {
+  'long-wait': 'wait',
+  'head-only-timeout': 'wait',
+  'unprotected-fallback': 'wait',
+  blocked: 'wait',
+  'wrong-answers': 'wrong',
+}
 /** Bad requests have to exceed the error budget by this factor, so that every few seconds miss the objective. */
 const BURN_MIN = 3
 /** Settings help in a drill if they were seen to save this ratio of the bad requests. */
@@ -56,14 +68,16 @@ const WITH_JUDGED_MS = 500
 /** from the start of the symptom */
 const [MESSAGE_MS, REMEDY_MS] = [12_000, 25_000]
 
-/** Takes the first experiment that makes a drill, beginning with the one that the weakness describes. */
+/** Takes the first experiment that makes a drill, beginning with the one that the weakness describes. A load comes first. */
 export function drillOfWeakness(weakness: Weakness, sources: Sources): WeaknessDrill {
   if (BETWEEN_SERVICES.includes(weakness.kind)) return { refusal: refusals.betweenServices }
   const drills = weakness.shown_by
     .map(({ row, finding }) => ({ row: sources.checkup.rows.find(({ id }) => id === row)!, finding }))
     .toSorted((a, b) => Number(b.row.runs.includes(weakness.run)) - Number(a.row.runs.includes(weakness.run)))
+    .toSorted((a, b) => Number(a.row.experiment === TIMEOUTS_ID) - Number(b.row.experiment === TIMEOUTS_ID))
     .map(({ row, finding }) => {
-      const trial = trialOf(weakness, row, finding, sources)
+      const trial =
+        row.experiment === TIMEOUTS_ID ? trialOfFacts(weakness, row, sources) : trialOf(weakness, row, finding, sources)
       return 'refusal' in trial ? trial : { text: planOf(trial, sources) }
     })
   return drills.find((one) => 'text' in one) ?? drills[0]!
@@ -72,10 +86,14 @@ export function drillOfWeakness(weakness: Weakness, sources: Sources): WeaknessD
 /** An experiment whose symptom a trainee would see. */
 interface Trial {
   weakness: Weakness
-  row: CheckupRow
-  found: Finding | undefined
+  /** of the experiment */
+  name: Text
+  /** of its plan */
+  text: string
   plan: Plan
-  report: Report
+  found: Finding | undefined
+  /** null = it has not run, because single requests have shown the weakness */
+  report: Report | null
   /** the symptom outlasts the fault, which therefore ends as in the experiment */
   isAftermath: boolean
   /** the faults that last for the whole incident */
@@ -96,8 +114,8 @@ function trialOf(
   if (report.effects) return { refusal: refusals.singleCall }
   if (IN_DATA.includes(finding)) return { refusal: refusals.inData }
   if (found?.only_warm) return { refusal: refusals.onlyWarm }
-  const { plan, problems } = parsePlan(row.plan, systems)
-  if (!plan) return { refusal: refusals.changed(problems.find(({ severity }) => severity === 'error')!.message) }
+  const plan = parsed(row.plan, systems)
+  if ('refusal' in plan) return plan
   const fault = judgedFault(report)
   const judged = plan.timeline.find(({ id }) => id === fault?.id)
   if (!fault || !judged) return { refusal: refusals.noFault }
@@ -107,14 +125,47 @@ function trialOf(
     ? badShareIn(report, isAftermath) >= BURN_MIN * (1 - objectiveOf(plan))
     : fault.onset_ms !== null
   if (!isNoticed) return { refusal: refusals.unnoticed }
-  const endMs = endOf(judged)
-  const lasting = isAftermath
-    ? []
-    : plan.timeline.filter((one) => endOf(one) > endMs - WITH_JUDGED_MS && !endsByItself(one))
+  const times = timesOf(plan, judged, isAftermath)
   const hasHealed =
     weakness.kind === 'slow-failover' || (fault.restored_ms ?? Infinity) < (fault.undone_ms ?? 0) - WITH_JUDGED_MS
-  if (!isAftermath && (!lasting.length || hasHealed)) return { refusal: refusals.brief }
-  return { weakness, row, found, plan, report, isAftermath, lasting, fromMs: isAftermath ? endMs : judged.atMs }
+  if (!isAftermath && (!times.lasting.length || hasHealed)) return { refusal: refusals.brief }
+  return { weakness, name: row.name, text: row.plan, plan, found, report, ...times }
+}
+
+/** Single requests have shown the weakness, so the drill has the experiment that puts a load through the same fault. */
+function trialOfFacts(weakness: Weakness, row: CheckupRow, sources: Sources): Trial | { refusal: Message } {
+  const { checkup, reportOf, systems } = sources
+  const timeouts = reportOf(row.runs[0]!)?.timeouts
+  if (!timeouts) return { refusal: refusals.noRun }
+  const text = sources.basePlan()
+  if (typeof text !== 'string') return text
+  const base = parsed(text, systems)
+  if ('refusal' in base) return base
+  const experiment = experimentUnderLoad(weakness, timeouts, { text, plan: base }, systems)
+  if (experiment === null) return { refusal: refusals.singleCall }
+  if (!isMetByUsers(weakness, timeouts))
+    return { refusal: message.checkupFacts.underLoad(checkupCommand(checkup.subject, weakness.under_load!)) }
+  const plan = parsed(experiment.text, systems)
+  if ('refusal' in plan) return plan
+  const judged = plan.timeline.find(({ id }) => id === weakness.under_load)!
+  const times = timesOf(plan, judged, weakness.finding === 'no-recovery')
+  return { weakness, ...experiment, plan, found: undefined, report: null, ...times }
+}
+
+function parsed(text: string, systems: Systems): Plan | { refusal: Message } {
+  const { plan, problems } = parsePlan(text, systems)
+  return plan ?? { refusal: refusals.changed(problems.find(({ severity }) => severity === 'error')!.message) }
+}
+
+function timesOf(
+  plan: Plan,
+  judged: TimelineEntry,
+  isAftermath: boolean,
+): Pick<Trial, 'isAftermath' | 'lasting' | 'fromMs'> {
+  const endMs = endOf(judged)
+  if (isAftermath) return { isAftermath, lasting: [], fromMs: endMs }
+  const lasting = plan.timeline.filter((one) => endOf(one) > endMs - WITH_JUDGED_MS && !endsByItself(one))
+  return { isAftermath, lasting, fromMs: judged.atMs }
 }
 
 const endOf = ({ atMs, forMs }: TimelineEntry): number => (typeof forMs === 'number' ? atMs + forMs : atMs)
@@ -135,18 +186,19 @@ function badShareIn(report: Report, isAftermath: boolean): number {
 
 /** The objective stays that of the check-up, which the requests were seen to miss. */
 function planOf(trial: Trial, sources: Sources): string {
-  const { weakness, row, plan, report, lasting, fromMs } = trial
+  const { weakness, plan, report, lasting, fromMs } = trial
+  const rates = (report ?? sources.checkup).warm_up?.rates
   const values = {
     title: inLine(translated(weakness.title)),
     phases: inLine({ warmup: '1s', baseline: '60s', faults: formatDuration(fromMs + INCIDENT_MS), recovery: '60s' }),
     'slos[0].name': 'availability',
     // A drill has no warm-up that could find the rates again.
     ...Object.fromEntries(
-      plan.loads.map(({ name, ratePerS }, i) => [`load[${i}].rate`, `${report.warm_up?.rates[name] ?? ratePerS}/s`]),
+      plan.loads.map(({ name, ratePerS }, i) => [`load[${i}].rate`, `${rates?.[name] ?? ratePerS}/s`]),
     ),
   }
   const removed = ['expect', 'alerts', ...lasting.map((one) => `timeline[${plan.timeline.indexOf(one)}].for`)]
-  const text = applyEdits(row.plan!, [
+  const text = applyEdits(trial.text, [
     ...Object.entries(values).map(
       ([path, value]) =>
         (now: string) =>
@@ -162,9 +214,9 @@ function planOf(trial: Trial, sources: Sources): string {
 }
 
 function sectionOf(trial: Trial, remedy: Remedy | null, { checkup, systems }: Sources): object {
-  const { weakness, row, found, plan, isAftermath, fromMs } = trial
+  const { weakness, name, found, plan, isAftermath, fromMs } = trial
   const { sentences } = texts.grammar
-  const [experiment, evidence] = [translated(row.name), translated(weakness.sentence)]
+  const [experiment, evidence] = [translated(name), translated(weakness.sentence)]
   const advice = weakness.advice === undefined ? [] : [translated(weakness.advice)]
   const fixes = [...(remedy ? [remedy.sentence] : []), ...(found ? preventedBy(found) : []), ...advice]
   const at = formatDuration(fromMs + REMEDY_MS)
@@ -183,7 +235,8 @@ function sectionOf(trial: Trial, remedy: Remedy | null, { checkup, systems }: So
 const cut = (text: string): string => text.slice(0, SENTENCE_CHARS_MAX)
 
 /** Says what users notice, and nothing about the services. */
-function complaintOf({ report, isAftermath }: Trial): string {
+function complaintOf({ weakness: { kind, requests }, report, isAftermath }: Trial): string {
+  if (report === null) return story.complaints[SYMPTOMS[kind] ?? 'error'](requests)
   const hurt = requestsIn(report, isAftermath).filter(isHurt)
   // An answer that was only late in the experiment may never come while the fault lasts, so both are a wait.
   const symptomOf = (one: RequestImpact) =>
@@ -223,11 +276,11 @@ function remediesOf(trial: Trial, sources: Sources): Remedy[] {
 /** Settings that only turn a long wait into a quick error prevent a finding, but save no request. */
 function deploymentsOf({ found, plan, report, isAftermath }: Trial, { reportOf, systems }: Sources): Remedy[] {
   const description = descriptionFor(plan, systems)
+  if (!found || !report || !description) return []
   const savesRequests = (run: string): boolean => {
     const remedied = reportOf(run)
     return remedied !== null && badShareIn(remedied, isAftermath) < badShareIn(report, isAftermath) * (1 - SAVED_MIN)
   }
-  if (!found || !description) return []
   return found.remedies
     .filter(({ prevents, runs }) => prevents && runs.every(savesRequests))
     .flatMap(({ settings }) => {

@@ -6,7 +6,7 @@ import { weaknessesOf } from '@shared/checkup/document/weaknesses'
 import type { Weakness } from '@shared/checkup/weaknesses'
 import { drillOfWeakness, type WeaknessDrill } from '../checkup/drill'
 import type { Store } from '../store/store'
-import { storedCheckup } from '../checkup/checkups'
+import { checkupPlanText, storedCheckup } from '../checkup/checkups'
 import { systemsFrom } from '../applications/loading/read-system'
 
 const say = message.ownDrills.finding
@@ -35,5 +35,13 @@ function sourcesOf(store: Store, id: string): Parameters<typeof drillOfWeakness>
   const checkup = storedCheckup(store, id)
   if (!checkup) throw new FaultlineError('not-found', message.checkups.errors.notFound(id))
   const reportOf = (run: string) => (store.hasRun(run) ? (store.loadModel(run)?.report ?? null) : null)
-  return { checkup, reportOf, systems: systemsFrom(homedir()) }
+  const basePlan = () => {
+    try {
+      return checkupPlanText(checkup.subject, homedir())
+    } catch (error) {
+      if (!(error instanceof FaultlineError)) throw error
+      return { refusal: message.ownDrills.refusals.changed(error.text) }
+    }
+  }
+  return { checkup, reportOf, basePlan, systems: systemsFrom(homedir()) }
 }

@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import type { Plan } from '@shared/plan/plan'
+import { serviceOf } from '@shared/plan/topology/services'
 import { summaryOf } from '@shared/result/outcome'
 import { type BlindSpot, blindSpotsField } from '@shared/run/blind-spots'
 import { verdictOfRun } from '@shared/run/evidence'
@@ -86,9 +87,16 @@ function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedR
   }
 }
 
-function foundInRounds({ rounds = [], closing }: LongRecords, plan: Plan, run: TimedRun): Found {
+function foundInRounds({ rounds = [] }: LongRecords, plan: Plan, run: TimedRun): Found {
   const judged = judgeTimeouts(plan, rounds, run.closing?.end, closing?.loadStartNs ?? 0)
-  const timeouts = { ...judged, links: judged.links.map((one) => ({ ...one, ...unreadOn(one.link, run) })) }
+  const restarted = run.events.flatMap((event) =>
+    event.kind === 'node-exited' && event.restarts ? (serviceOf(plan.cluster, event.node)?.name ?? []) : [],
+  )
+  const timeouts = {
+    ...judged,
+    links: judged.links.map((one) => ({ ...one, ...unreadOn(one.link, run) })),
+    ...(restarted.length > 0 && { restarted_by_policy: [...new Set(restarted)] }),
+  }
   const links = [...new Set(timeouts.not_measured.flatMap(({ link }) => link ?? []))]
   const sentence = message.timeouts.notMeasured.inShort(links)
   const blindSpots: BlindSpot[] =

@@ -90,6 +90,7 @@ export type WeaknessKind = CauseKind | FindingKind
 /**
  * How a request fared without a service.
  *
+ * - `breaks`: a process exited, or the request went on failing after the fault.
  * - `wrong-answers`: an answer claimed success, but was not what the request expects.
  * - `hangs`: its users waited longer than promised.
  * - `needless`: it failed, although it can do without the service, or doesn't call it.
@@ -101,4 +102,13 @@ export type WeaknessKind = CauseKind | FindingKind
  * - `not-seen`: no judged run tells.
  */
 export type Reliance =
-  'wrong-answers' | 'hangs' | 'needless' | 'needed' | 'optional' | 'unverified' | 'unused' | 'entry' | 'not-seen'
+  | 'breaks'
+  | 'wrong-answers'
+  | 'hangs'
+  | 'needless'
+  | 'needed'
+  | 'optional'
+  | 'unverified'
+  | 'unused'
+  | 'entry'
+  | 'not-seen'

@@ -33,13 +33,16 @@ export function findExits(facts: Facts, subject: Subject): Fact[] {
     ...reactionsOf(subject).flatMap(({ kind, exited = [] }) => exited.map((service) => ({ kind, service }))),
     ...(waits.stall?.seen === 'exited' ? [{ kind: 'stall' as const, service: subject.caller }] : []),
   ]
-  return exits.map(({ kind, service }): Fact => {
+  const isRestarted = (service: string): boolean => facts.timeouts.restarted_by_policy?.includes(service) ?? false
+  // Exiting is how many workers reconnect, and no user meets the pause.
+  const harmful = exits.filter(({ service }) => !isRestarted(service) || !isWorker(service, facts.basis.plan))
+  return harmful.map(({ kind, service }): Fact => {
     const own = [link, ...outerLinks(facts, request, link)].find((one) => callerOf(one) === service) ?? link
     return {
       kind: 'died',
       place: `${service}->${calleeOf(own)}`,
       otherIds: [`died:${service}->${calleeOf(link)}`],
-      finding: 'no-recovery',
+      finding: isRestarted(service) ? 'degraded' : 'no-recovery',
       title: title.died(service, calleeOf(own)),
       seen: [say.when(faultClause(kind, link, subject), say.exited(service))],
       requests: requestsOf(facts, subject),

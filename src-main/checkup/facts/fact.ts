@@ -39,9 +39,13 @@ export interface Fact {
   fault: { link: string; kind: FaultKind | 'stall' | 'connect' }
   /** further links and requests without which it doesn't show */
   evidence?: { links?: string[]; requests?: string[] }
+  /** the id of the experiment that shows it under load; absent = the one with its fault */
+  underLoad?: string
   isExpected?: boolean
   /** of a wait: users got their answer within the promised time */
   isAnsweredInTime?: boolean
+  /** of a wait: the request that fails because of it, although it gets by after an error */
+  undoesFallback?: string | undefined
   /** a flag of the timeouts shows it */
   isFlagged?: boolean
 }
@@ -67,9 +71,6 @@ export function reactionsOf({ call }: Subject): KindOfReaction[] {
   return FAULT_KINDS.flatMap((kind) => (all[kind] ? { ...all[kind], kind } : []))
 }
 
-/** Whether a fault has ended a process or has outlasted itself. What the user got is then only a consequence. */
-export const hasDamaged = ({ exited, lasts }: Reaction): boolean => exited !== undefined || lasts !== undefined
-
 export const subjectsOn = ({ subjects }: Facts, link: string): Subject[] =>
   subjects.filter(({ call }) => call.link === link)
 
@@ -83,10 +84,10 @@ export interface Outcome {
   subject?: Subject
 }
 
-/** Returns the outcomes of the faults on a link, without those of a fallback and those that have left damage. */
+/** Returns the outcomes of the faults on a link, without those of a fallback, and without failures that an exit explains. */
 export function outcomesOn(facts: Facts, link: string): Outcome[] {
   const subjects = subjectsOn(facts, link)
-  const damaging = subjects.flatMap(reactionsOf).filter(hasDamaged)
+  const fatal = subjects.flatMap(reactionsOf).flatMap(({ kind, exited }) => (exited ? kind : []))
   const ofCalls = subjects
     .filter(({ call }) => !call.fallback_of)
     .flatMap((subject) =>
@@ -100,17 +101,8 @@ export function outcomesOn(facts: Facts, link: string): Outcome[] {
       Object.entries(after).map(([kind, user]) => ({ request, link, kind: kind as FaultKind, user })),
     )
   return [...ofCalls, ...ofUses]
-    .filter(({ kind }) => !damaging.some((one) => one.kind === kind))
-    .filter(({ kind }) => kind !== 'garbled' || mayGarble(facts, link))
+    .filter(({ kind, user }) => hasGotBy(user) || !fatal.includes(kind))
     .sort((a, b) => FAULT_KINDS.indexOf(a.kind) - FAULT_KINDS.indexOf(b.kind))
-}
-
-/** A provider can change its format. Gateways pass the answers of a team's own services on unread, and rightly so. */
-function mayGarble({ basis: { plan } }: Facts, link: string): boolean {
-  const { services } = plan.cluster
-  const called = services.find(({ name }) => name === calleeOf(link))
-  const isProxied = services.some(({ isStock, calls }) => isStock && calls.includes(calleeOf(link)))
-  return called?.calls.length === 0 && !called.isBalanced && !isProxied
 }
 
 export const hasGotBy = ({ got, is_wrong }: UserOutcome): boolean => (got === 'usual' || got === 'other') && !is_wrong

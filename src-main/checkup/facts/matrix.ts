@@ -33,18 +33,17 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
     const kinds = dependences.flatMap((one) =>
       one.request === request && calleeOf(one.link) === service ? one.kind : [],
     )
+    if (own.some(({ finding, kind }) => kind === 'died' || finding === 'no-recovery')) return 'breaks'
     if (own.some(({ kind }) => kind === 'wrong-answers')) return 'wrong-answers'
     if (own.some(({ kind, isAnsweredInTime }) => OF_WAITS.includes(kind) && !isAnsweredInTime)) return 'hangs'
     if (kinds.includes('needed')) return 'needed'
-    // Neither a crash nor a lasting failure is what a request needs, and an inner timeout can undo its fallback.
-    const hasFailed = own.some(({ kind, finding }) => finding === 'no-recovery' || kind === 'inner-timeout')
-    if (kinds.includes('needless') || (hasFailed && kinds.includes('optional'))) return 'needless'
+    if (kinds.includes('needless') || own.some(({ undoesFallback }) => undoesFallback === request)) return 'needless'
     if (unverified.some(({ names, link }) => names.includes(request) && calleeOf(link!) === service))
       return 'unverified'
     if (kinds.length > 0) return kinds.includes('not-seen') ? 'not-seen' : 'optional'
     if (isBystander(timeouts, request, service)) return 'unused'
     // It calls the service only as a fallback.
-    return entryOf(request) === undefined || hasFailed ? 'not-seen' : 'optional'
+    return entryOf(request) === undefined ? 'not-seen' : 'optional'
   }
 
   const rows = requests.map(({ name }) => ({ name, cells: services.map((service) => cellOf(name, service)) }))

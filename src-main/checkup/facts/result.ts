@@ -2,7 +2,7 @@
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { CheckupRow } from '@shared/checkup/checkup'
 import type { Matrix, NotExamined, Retest, Weakness } from '@shared/checkup/weaknesses'
-import { isAbout, message } from '@shared/languages/message'
+import { message } from '@shared/languages/message'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Report } from '@shared/run/report'
 import type { Timeouts } from '@shared/timeouts/timeouts'
@@ -89,7 +89,7 @@ function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { wea
   const otherIds = unique(alike.flatMap((one) => one.otherIds ?? [])).filter((one) => !ids.includes(one))
   const row = `${TIMEOUTS_ID}-${id.replaceAll('->', '-to-').replace(/[^\p{L}\d_-]+/gu, '-')}`
   const retest = retestOf(facts, equal)
-  const underLoad = experimentOf(facts, quoted)
+  const underLoad = quoted.underLoad ?? experimentsFor(facts, fault)[0]!
   return {
     weakness: {
       ...{ id, ...(otherIds.length > 0 && { other_ids: otherIds }), kind, title, sentence },
@@ -108,11 +108,6 @@ function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { wea
   }
 }
 
-function experimentOf(facts: Facts, { kind, fault, evidence }: Fact): string {
-  const failed = kind === 'unprotected-fallback' ? evidence?.links?.[0] : undefined
-  return failed ? `${calleeOf(failed)}-fallback` : experimentsFor(facts, fault)[0]!
-}
-
 /** The outer links decide whom a fact blames, so they are measured again too. */
 function retestOf(facts: Facts, alike: readonly Fact[]): Extract<Retest, { kind: 'timeouts' }> {
   const requests = unique(alike.flatMap((one) => [...one.requests, ...(one.evidence?.requests ?? [])]))
@@ -128,10 +123,7 @@ function planOf({ links, requests }: Extract<Retest, { kind: 'timeouts' }>, basi
   return applyEdits(text, [(now) => removeValue(now, 'cluster.outline')])
 }
 
-/** A check-up doesn't ask who closes idle connections. */
 const gapsIn = ({ not_measured: gaps }: Timeouts): NotExamined[] =>
-  gaps
-    .filter(({ sentence }) => !isAbout(sentence, 'timeouts.notMeasured.noIdle'))
-    .map(({ link, sentence }) =>
-      link ? { kind: 'links', names: [link], sentence } : { kind: 'requests', names: [], sentence },
-    )
+  gaps.map(({ link, sentence }) =>
+    link ? { kind: 'links', names: [link], sentence } : { kind: 'requests', names: [], sentence },
+  )

@@ -1,5 +1,6 @@
 /** The facts about how long a caller waits. Each is at the link whose timeout has to change, whoever waits further out. */
 import { calleeOf } from '@shared/call-by-call/settings'
+import { ownWaitMs } from '@shared/descriptions/sections/promises'
 import { isAbout, message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { traitsOf } from '@shared/protocols/protocols'
@@ -13,7 +14,6 @@ import {
   type Fact,
   type Facts,
   faultClause,
-  hasDamaged,
   hasGotBy,
   type Outcome,
   outcomesOn,
@@ -23,9 +23,13 @@ import {
   userClause,
 } from './fact'
 import { SENSIBLE_ATTEMPTS_MAX, stormOf } from './retries'
+import { usersOfLink } from './uses'
 
 const { title } = message.weaknesses
 const say = message.checkupFacts
+
+/** Teams choose timeouts of up to this length, and a few attempts with them take up to the second one. */
+const [SENSIBLE_MS, SENSIBLE_WHOLE_MS] = [5_000, 20_000]
 
 /** A caller has no timeout for an answer, or none that ended its wait. */
 export function findMissingTimeouts(facts: Facts, subject: Subject): Fact[] {
@@ -33,11 +37,15 @@ export function findMissingTimeouts(facts: Facts, subject: Subject): Fact[] {
   if (!flag || !holdsUpWork(subject)) return []
   const { link, request, waits, after, is_late: isLate } = subject.call
   const user = isLate ? undefined : after.silence?.user
+  const { watched_ms: watchedMs } = waits.answer!
   return [
     {
-      ...waitOn(facts, subject, say.title.noTimeoutSeen(...endsOf(link), roughMs(waits.answer!.watched_ms))),
+      ...waitOn(facts, subject, say.title.noTimeoutSeen(...endsOf(link), roughMs(watchedMs))),
       seen: [flag.sentence, ...ofFallback(subject), ...(user ? [say.meanwhile(userClause(request!, user))] : [])],
       isFlagged: true,
+      undoesFallback: aroundSilence(facts, subject).spared?.request,
+      // A budget can end the watch before a sensible timeout would have.
+      isExpected: !isLonger(watchedMs, Math.min(SENSIBLE_MS, ownWaitMs(facts.basis.description) ?? Infinity)),
       isAnsweredInTime: !user || !hasHung(facts, user),
     },
   ]
@@ -90,9 +98,7 @@ export function findInnerTimeouts(facts: Facts, subject: Subject): Fact[] {
   const { link, deadline, goes_on: goesOn } = subject.call
   const outerMs = subject.outer?.timeoutMs ?? deadline!.outer!.left_ms
   const isWasteful = goesOn.after_caller !== false && isLonger(wholeWaitMs(subject.call)!, OUTLASTING_FACTOR * outerMs)
-  const outcomes = outcomesOn(facts, link).filter((one) => one.subject === subject)
-  const failed = outcomes.find(({ kind, user }) => kind === 'silence' && !hasGotBy(user))
-  const spared = failed && outcomes.find(({ kind, user }) => (kind === 'error' || kind === 'reset') && hasGotBy(user))
+  const { failed, spared } = aroundSilence(facts, subject)
   if (!isWasteful && !spared) return []
   return [
     {
@@ -100,13 +106,19 @@ export function findInnerTimeouts(facts: Facts, subject: Subject): Fact[] {
       kind: 'inner-timeout',
       seen: [flag.sentence, ...[failed, spared].flatMap((one) => (one ? tellOutcome(one) : []))],
       advice: message.timeouts.remedies[flag.kind],
+      undoesFallback: spared?.request,
       isFlagged: true,
     },
   ]
 }
 
-/** Teams choose timeouts of up to this length, and a few attempts with them take up to the second one. */
-const [SENSIBLE_MS, SENSIBLE_WHOLE_MS] = [5_000, 20_000]
+/** Returns how a request has failed when a call got no answer, and then also how it has got by after an error. */
+function aroundSilence(facts: Facts, subject: Subject): Partial<Record<'failed' | 'spared', Outcome | undefined>> {
+  const outcomes = outcomesOn(facts, subject.call.link).filter((one) => one.subject === subject)
+  const failed = outcomes.find(({ kind, user }) => kind === 'silence' && !hasGotBy(user))
+  const spared = failed && outcomes.find(({ kind, user }) => (kind === 'error' || kind === 'reset') && hasGotBy(user))
+  return { failed, spared }
+}
 
 /**
  * A caller gives up by itself, but users wait longer than promised. If the description promises nothing, only a wait
@@ -134,20 +146,21 @@ export function findLongWaits(facts: Facts, subject: Subject): Fact[] {
   const isSensible = !isLonger(ownMs, (attempts ?? 1) > SENSIBLE_ATTEMPTS_MAX ? SENSIBLE_MS : SENSIBLE_WHOLE_MS)
   const ends = endsOf(link)
   const isOfTimeout = link === call.link && isSilent && (isLonger(timeoutMs, limit.ms) || (attempts ?? 1) === 1)
-  const ownTitle = isOfTimeout ? title.longTimeout(...ends, roughMs(timeoutMs)) : title.longRetries(...ends)
+  const ofWait = isOfTimeout ? title.longTimeout(...ends, roughMs(timeoutMs)) : title.longRetries(...ends)
+  const hasUserHung = hasHung(facts, outcome.user)
   const waited = isSilent
     ? say.waited(caller, name, roughMs(timeoutMs), attempts ?? 1)
     : say.when(faultClause(outcome.kind, call.link), say.sent(caller, subject.sent, attempts ?? 1))
   const noticed = say.meanwhile(userClause(outcome.request, outcome.user))
   return [
     {
-      ...waitOn(facts, subject, ownTitle),
+      ...waitOn(facts, subject, hasUserHung ? ofWait : title.waitsFor(ends[1], false)),
       place: link,
       link,
       seen: [waited, ...ofFallback(subject), noticed, say.promised(limit.key, limit.ms, limit.isStated)],
       fault: { link: call.link, kind: outcome.kind },
       isExpected: !limit.isStated && isSensible,
-      isAnsweredInTime: !hasHung(facts, outcome.user),
+      isAnsweredInTime: !hasUserHung,
     },
   ]
 }
@@ -158,11 +171,16 @@ function waitsOfUsers(facts: Facts, subject: Subject): Outcome[] {
   const own = reactionsOf(subject).flatMap((reaction) => {
     const { kind, user } = reaction
     const isOwnWait = kind === 'silence' || (kind !== 'throttled' && (reaction.attempts ?? 1) > 1)
-    return user && isOwnWait && !hasDamaged(reaction) ? { request: request!, link, kind, user, subject } : []
+    return user && isOwnWait && !reaction.exited ? { request: request!, link, kind, user, subject } : []
   })
   const users = requestsOf(facts, subject)
   const ofLink = outcomesOn(facts, link).filter((one) => !one.subject && one.kind === 'silence')
-  return [...own, ...(subject.link.calls.length === 1 ? ofLink.filter((one) => users.includes(one.request)) : [])]
+  return [
+    ...own,
+    ...(subject.link.calls.filter(({ waits }) => waits.answer).length === 1
+      ? ofLink.filter((one) => users.includes(one.request))
+      : []),
+  ]
 }
 
 /** A request that can do without a service has to be answered as quickly as ever. Others may take as long as an error. */
@@ -178,7 +196,7 @@ function limitFor({ basis: { description } }: Facts, { request, link, user }: Ou
 function waitOn(facts: Facts, subject: Subject, ownTitle: Message): Omit<Fact, 'seen'> {
   const { link, fallback_of: failed } = subject.call
   const called = calleeOf(link)
-  const isOnlyFallback = subject.link.calls.every((one) => one.fallback_of)
+  const isOnlyFallback = failed !== undefined && usersOfLink(facts.timeouts, link).length === 0
   const kinds = ['long-wait', 'inner-timeout', ...(failed ? ['unprotected-fallback'] : [])]
   return {
     kind: isOnlyFallback ? 'unprotected-fallback' : 'long-wait',
@@ -189,7 +207,7 @@ function waitOn(facts: Facts, subject: Subject, ownTitle: Message): Omit<Fact, '
     requests: requestsOf(facts, subject),
     link,
     fault: { link, kind: 'silence' },
-    ...(failed && { evidence: { links: [failed.link] } }),
+    ...(failed && { evidence: { links: [failed.link] }, underLoad: `${calleeOf(failed.link)}-fallback` }),
   }
 }
 

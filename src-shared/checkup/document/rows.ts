@@ -1,7 +1,7 @@
 /** The experiments of a check-up in its document: a word and a sentence for each, and the runs and plan of each finding. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { CheckupRow, Finding, TriedRemedy } from '../checkup'
+import type { CheckupRow, CheckupSubject, Finding, TriedRemedy } from '../checkup'
 import {
   type Block,
   type Inline,
@@ -14,12 +14,19 @@ import {
   table,
   type Tone,
 } from '../../result/document'
+import { shellWord } from '../../result/words/shell'
 import { isSevere, type RowState } from '../../vocabulary/checkup'
 
 const say = texts.checkups.page
 
 /** The names of a finding's files in the folder of a check-up. */
 export const filesOfRow = ({ id }: Pick<CheckupRow, 'id'>) => ({ plan: `${id}.yaml`, film: `${id}-film.html` })
+
+/** Returns the command that runs one experiment of a check-up. */
+export const checkupCommand = ({ system, set }: CheckupSubject, experiment: string): string =>
+  ['faultline', 'checkup', system, ...set.flatMap((value) => ['--set', value]), '--only', experiment]
+    .map(shellWord)
+    .join(' ')
 
 /** Returns the result of an experiment in a word or two. */
 export function resultOf({ state, finding, fault }: Pick<CheckupRow, 'state' | 'finding' | 'fault'>): Inline {

@@ -28,7 +28,7 @@ import {
 import { shellWord } from '../../result/words/shell'
 import { loweredLoad } from '../../result/words/warm-up'
 import { isSevere } from '../../vocabulary/checkup'
-import { filesOfRow, preventedBy } from './rows'
+import { checkupCommand, filesOfRow, preventedBy } from './rows'
 
 const { page } = texts.checkups
 const say = texts.checkupReport
@@ -234,17 +234,8 @@ export function weaknessSections(checkup: Checkup, { pathOf, evidenceOf }: Reach
 
 /** Only a row with a finding has a file, and only its plan misses an expectation. */
 function commandFor(row: CheckupRow, { subject }: Checkup, pathOf: Reach['pathOf']): string {
-  const words =
-    pathOf && row.state === 'found' && row.plan !== null
-      ? ['run', pathOf(filesOfRow(row).plan)]
-      : [
-          'checkup',
-          subject.system,
-          ...subject.set.flatMap((value) => ['--set', value]),
-          '--only',
-          row.experiment ?? row.id,
-        ]
-  return ['faultline', ...words.map(shellWord)].join(' ')
+  if (!pathOf || row.state !== 'found' || row.plan === null) return checkupCommand(subject, row.experiment ?? row.id)
+  return `faultline run ${shellWord(pathOf(filesOfRow(row).plan))}`
 }
 
 /** Offers the lines that accept the confirmed weaknesses. A system that ships has no description to put them in. */

@@ -64,5 +64,5 @@ export const checkupFacts = {
   },
   ifIntended: (request: string, service: string) =>
     `If ${request} can’t work without ${service}, list that under promises.needs.`,
-  underLoad: (command: string) => `Only single requests have shown it. To see it under load, run: ${command}`,
+  underLoad: (command: string) => `Few users may notice it, and no load has shown it yet. To try that, run: ${command}`,
 }

@@ -66,6 +66,7 @@ export const checkupReport = {
     declare: 'Declare these needs',
     request: 'Request',
     cells: {
+      breaks: 'breaks down',
       'wrong-answers': 'wrong answers',
       hangs: 'hangs',
       needless: 'fails needlessly',

@@ -54,5 +54,5 @@ export const checkupFacts: typeof en.checkupFacts = {
     isLate: (service) => `无故障时，它的响应并不等待 ${service}。`,
   },
   ifIntended: (request, service) => `如果 ${request} 确实离不开 ${service}，请把它列入 promises.needs。`,
-  underLoad: (command) => `它只在单个请求中出现过。要在负载下观察它，请运行：${command}`,
+  underLoad: (command) => `可能很少有用户察觉，也还没有在负载下出现过。要试一试，请运行：${command}`,
 }

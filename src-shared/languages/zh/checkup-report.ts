@@ -63,6 +63,7 @@ export const checkupReport: typeof en.checkupReport = {
     declare: '声明这些强依赖',
     request: '请求',
     cells: {
+      breaks: '崩溃或无法恢复',
       'wrong-answers': '响应错误',
       hangs: '卡住',
       needless: '不必要地失败',
