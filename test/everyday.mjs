@@ -16,6 +16,7 @@ export const TESTS_OF_FEATURES = {
   ],
   'faults from the load': ['integration/faults/traffic.alone.test.ts'],
   'checks of the data, check-up, call by call, gate': ['integration/engine/blind-spots.alone.test.ts'],
+  'checking a weakness again': ['integration/engine/recheck.alone.test.ts'],
   timeouts: ['integration/engine/timeouts.test.ts'],
   comparisons: ['integration/engine/study.test.ts'],
   'export to other engines': ['integration/engine/elsewhere.alone.test.ts'],

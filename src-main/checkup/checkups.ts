@@ -1,16 +1,19 @@
 /** Makes the study of a check-up, and reads the stored ones. */
 import type { CheckupPreview } from '@shared/api/checkups'
 import { FaultlineError } from '@shared/failure'
+import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import { type Checkup, type CheckupEntry, type CheckupSubject, isSelected } from '@shared/checkup/checkup'
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
+import type { StudyHeader, StudyRuns } from '@shared/run/studies/study'
 import { parse } from 'yaml'
 import { basePlan } from './base-plan'
 import { batteryOf } from './battery'
 import { ROUNDS } from './confirmation'
 import { CheckupDesign, type Examined } from './design'
 import { judgedKeys } from './experiments/experiment'
+import { comparingWithEarlier } from './history'
 import { withProtocolFor } from './seen-protocols'
 import type { Store } from '../store/store'
 import { powerCutRefusal } from '../faults/power-cut'
@@ -86,9 +89,17 @@ export type CheckupRequest = Omit<RunStudyRequest<Checkup>, 'title' | 'seeds' | 
 export function checkupStudy(examined: Examined, remedies: Remedy[], request: CheckupRequest): RunStudy<Checkup> {
   const { plan, text } = examined
   const { budgetMs = Infinity, ...subject } = examined.subject
-  return new RunStudy(new CheckupDesign(examined, remedies), {
+  const compared = comparingWithEarlier(request.store, examined)
+  const design = new (class extends CheckupDesign {
+    override combine(soFar: StudyRuns, header: StudyHeader): Checkup {
+      return compared(super.combine(soFar, header))
+    }
+  })(examined, subject.again ? [] : remedies)
+  const name = descriptionFor(plan, examined.systems)?.name ?? subject.system
+  return new RunStudy(design, {
     ...request,
-    title: plan.title,
+    // The code has changed since, so a recheck continues nothing. With its own title, nothing continues it either.
+    ...(subject.again ? { title: texts.recheck.title(name), isNew: true } : { title: plan.title }),
     planText: `${text}${SUBJECT_KEY}: ${JSON.stringify(subject)}\n`,
     seeds: Array.from({ length: ROUNDS }, (_, round) => plan.seed + round),
     addsTo: ({ result }) => budgetMs > (endingBudgetMs(result as Checkup | null) ?? Infinity),
@@ -114,12 +125,14 @@ export function previewCheckup(examined: Examined): CheckupPreview {
 
 /**
  * Returns the subject with which a check-up continues. One that was stopped keeps its budget, unless that has ended it.
- * @throws FaultlineError if there is no check-up with this id
+ * @throws FaultlineError if there is no check-up with this id, or it is a recheck
  */
 export function subjectOf(store: Store, id: string): CheckupSubject {
   const record = store.studies.load(id)
   if (record?.kind !== 'checkup') throw new FaultlineError('not-found', errors.notFound(id))
   const subject = subjectIn(record.planText)
+  const { noContinuing, startAgain } = message.recheck.errors
+  if (subject.again) throw new FaultlineError('usage', noContinuing, startAgain)
   const result = record.result as Checkup | null
   return { ...subject, budgetMs: result?.left_out ? undefined : result?.subject.budgetMs }
 }
@@ -144,12 +157,13 @@ export function storedCheckup(store: Store, id: string): Checkup | null {
 
 /** newest first */
 export const listCheckups = (store: Store): CheckupEntry[] =>
-  store.studies.list('checkup').map(({ study, title, started, end, result, planText }) => ({
-    checkup: study,
-    title,
-    system: ((result as Checkup | null)?.subject ?? subjectIn(planText)).system,
-    started,
-    end,
-    summary: (result as Checkup | null)?.summary ?? null,
-    left_out: (result as Checkup | null)?.left_out,
-  }))
+  store.studies.list('checkup').map(({ study, title, started, end, planText, ...record }) => {
+    const result = record.result as Checkup | null
+    const { system, again } = result?.subject ?? subjectIn(planText)
+    return {
+      ...{ checkup: study, title, system, started, end },
+      summary: result?.summary ?? null,
+      left_out: result?.left_out,
+      is_recheck: again && true,
+    }
+  })

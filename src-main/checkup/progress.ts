@@ -50,6 +50,8 @@ export interface Examined {
   refusals: Readonly<Record<string, Text>>
   /** every confirmed weakness fails the check-up, unless it is accepted */
   isStrict?: boolean
+  /** the ids of the weaknesses that a recheck has to answer for, also those that it can't run */
+  asked?: string[]
 }
 
 export interface RowsProgress {

@@ -9,6 +9,7 @@ import type { StudyHeader } from '@shared/run/studies/study'
 import { promisesOf } from './base-plan'
 import { blindSpotsIn } from './blind-spots'
 import { resultOfSearch } from './call-by-call'
+import { coverageOf } from './coverage'
 import { expectedChecks } from './experiments/expectations'
 import { type ExperimentKind, TIMEOUTS_ID } from './experiments/experiment'
 import { isOneAtATime } from './experiments/one-at-a-time'
@@ -78,6 +79,7 @@ export function resultOf(
     ...(measured?.matrix && { matrix: measured.matrix }),
     ...(measured?.needs && { likely_needs: measured.needs }),
     not_examined: [...single.flatMap((one) => one.notExamined), ...diagnosis.not_examined!],
+    coverage: coverageOf(basis, state.rows),
     ...judged,
   }
 }

@@ -16,7 +16,8 @@ import { prepareEnvironment } from '../setup/environment.mjs'
 import { forecastOf } from '../raft/sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from '../run/archive/archive'
-import { callByCallPlanText, timeoutsPlanText } from '../plans/system-plan'
+import { callByCallPlanText, timeoutsPlanText, wholeReference } from '../plans/system-plan'
+import { weaknessLists } from '../checkup/history'
 import { examineSystem, listCheckups, previewCheckup, storedCheckup } from '../checkup/checkups'
 import { Comparisons } from '../studies/compare/comparisons'
 import { examine, MEASURED } from './doctor'
@@ -182,6 +183,7 @@ function boot(): void {
     'checkup:preview': async (subject) => previewCheckup(await examineSystem(subject, homedir(), archive.data)),
     'checkup:drills': ({ checkup }) =>
       findingDrills(archive.store, checkup).map((one) => ('refusal' in one ? one.refusal : null)),
+    'checkups:weaknesses': ({ system }) => weaknessLists(archive.store, wholeReference(system, homedir())),
     'checkups:list': () => listCheckups(archive.store),
     'checkup:result': ({ checkup }) => {
       const result = storedCheckup(archive.store, checkup)

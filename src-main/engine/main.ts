@@ -16,6 +16,7 @@ import { prepareEnvironment } from '../setup/environment.mjs'
 import { answerRequests, endWith, send } from './answering'
 import { Archive } from '../run/archive/archive'
 import { checkupPlanText, checkupStudy, examineSystem, subjectOf, usableRemedies, wasStrict } from '../checkup/checkups'
+import { asRecheck, chooseWeaknesses, requireWeaknesses } from '../checkup/history'
 import { Comparisons } from '../studies/compare/comparisons'
 import { type Drill, DrillLibrary, drillOfText } from '../drills/library'
 import { makeMasterMove, masterViewOf } from '../drills/master'
@@ -108,12 +109,18 @@ async function boot(): Promise<void> {
     await own.ended
     throw new FaultlineError('not-found', message.archive.window.repeatOver, message.archive.window.openUnderRuns)
   }
-  const checkUp = async (subject: CheckupSubject, continued?: string): Promise<{ checkup: string }> => {
+  const checkUp = async (
+    subject: CheckupSubject,
+    { continued, again }: { continued?: string; again?: string[] } = {},
+  ): Promise<{ checkup: string }> => {
     requireIdle()
     projects.requireIn(checkupPlanText(subject, homedir()))
     const { store, data } = archive
     const checkup = await study.begin('checkup', async () => {
-      const examined = await examineSystem(subject, homedir(), data)
+      const whole = await examineSystem(subject, homedir(), data)
+      const examined = again
+        ? asRecheck(whole, chooseWeaknesses(requireWeaknesses(store, whole.subject), again))
+        : whole
       const isStrict = continued !== undefined && wasStrict(store, continued)
       return checkupStudy({ ...examined, isStrict }, await usableRemedies(examined), {
         ...{ store, data, continued },
@@ -228,7 +235,8 @@ async function boot(): Promise<void> {
       return { comparison: await comparisons.continue(comparison) }
     },
     'checkup:start': (subject) => checkUp(subject),
-    'checkup:continue': ({ checkup }) => checkUp(subjectOf(archive.store, checkup), checkup),
+    'checkup:continue': ({ checkup }) => checkUp(subjectOf(archive.store, checkup), { continued: checkup }),
+    'checkup:again': ({ weaknesses, ...chosen }) => checkUp({ ...chosen, only: [] }, { again: weaknesses }),
     'study:stop': () => study.stop('person'),
     'project:prepare': ({ file, use }) => {
       requireIdle()

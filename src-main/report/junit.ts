@@ -27,6 +27,8 @@ import { failuresText, responseFiguresOf } from '@shared/result/words/times'
 import { blindSpotNotices, type WithBlindSpots } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import { type ExpectationResult, hadLoad, type Report, type ReportModel } from '@shared/run/report'
+import { askedIn, failsRecheck, isRecheck, metIn } from '@shared/checkup/history/recheck'
+import type { Text } from '@shared/languages/text'
 import { isFailing } from '@shared/checkup/accepted'
 import { type Checkup, type CheckupRow, isJudged, isWeakness } from '@shared/checkup/checkup'
 import type { GatedPlan } from '@shared/run/studies/gate'
@@ -119,8 +121,32 @@ export function renderCheckupJunit(result: Checkup): string {
   }))
   const properties = [{ name: words.summary.title, value: String(summary) }]
   return junitOf([
-    { title, startedAt: started, seconds, properties, cases: [...blindCases(result, checkup), ...cases] },
+    {
+      title,
+      startedAt: started,
+      seconds,
+      properties,
+      cases: isRecheck(result) ? recheckCases(result) : [...blindCases(result, checkup), ...cases],
+    },
   ])
+}
+
+/** A recheck has a case for each weakness that it has looked for, or met. */
+function recheckCases(result: Checkup): Case[] {
+  const outcomes = { gone: 'passed', 'still-there': 'failure', unknown: 'error', obsolete: 'error' } as const
+  const caseOf = (name: string, outcome: Outcome, word: string, sentence: Text): Case => ({
+    name,
+    outcome,
+    sentence: `${word}: ${sentence} ${whereOf({ run: result.checkup })}`,
+  })
+  return [
+    ...askedIn(result).map(({ id, answer, sentence }) =>
+      caseOf(id, outcomes[answer], texts.recheck.answers[answer], sentence),
+    ),
+    ...metIn(result).map((one) =>
+      caseOf(one.id, failsRecheck(one, result) ? 'failure' : 'skipped', texts.recheck.isNew, one.sentence),
+    ),
+  ]
 }
 
 /** A CI system shows no text for a case that has passed, so the blind spots have a skipped case of their own. */

@@ -15,8 +15,9 @@ import { queue } from './queue'
 import { createStore } from './store'
 import { systems } from './systems'
 
-/** Whether a check-up was stopped or cut off, or its time budget has left experiments out. */
-export const canContinue = ({ end, left_out }: CheckupEntry): boolean => end !== 'COMPLETED' || left_out !== undefined
+/** Whether a check-up was stopped or cut off, or its time budget has left experiments out. A recheck never continues. */
+export const canContinue = ({ end, left_out, is_recheck }: CheckupEntry): boolean =>
+  !is_recheck && (end !== 'COMPLETED' || left_out !== undefined)
 
 const folderOf = (path: string): string => path.replace(/\/[^/]*$/, '')
 
@@ -93,9 +94,16 @@ export const checkup = createStore('checkup', () => {
     await begin(id, name, () => call('checkup:continue', { checkup: id }))
   }
 
-  /** Returns the newest check-up of a system; null = it has none. */
+  /** Shows the screen, and runs only what showed these weaknesses. @param weaknesses their ids */
+  async function again(of: Pick<CheckupSubject, 'system' | 'set'>, weaknesses: string[]): Promise<void> {
+    navigation.go('checkup')
+    const request = { system: of.system, set: [...of.set], weaknesses }
+    await begin(JSON.stringify(request), of.system.split('/').at(-1)!, () => call('checkup:again', request))
+  }
+
+  /** Returns the newest check-up of a system that is no recheck; null = it has none. */
   const lastOf = (chosen: string): CheckupEntry | null =>
-    stored.value.find((one) => isSameSystem(one.system, chosen)) ?? null
+    stored.value.find((one) => !one.is_recheck && isSameSystem(one.system, chosen)) ?? null
 
   async function begin(key: string, name: string, send: () => ReturnType<typeof call<'checkup:start'>>): Promise<void> {
     await queue.start({ key, title: texts.grammar.labelled(t.app.nav.checkup, name), stop: 'study:stop' }, send)
@@ -133,6 +141,6 @@ export const checkup = createStore('checkup', () => {
 
   return {
     ...{ system, settings, budget, budgetMs, skipped, preview, problem, progress, shown, stored, isMeasuring },
-    ...{ subject, foresee, choose, prepare, start, startFor, resume, lastOf, open, list, save, watchProgress },
+    ...{ subject, foresee, choose, prepare, start, startFor, again, resume, lastOf, open, list, save, watchProgress },
   }
 })

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import { repeatFormatNames } from '../result/formats'
 import type { Checkup } from '../checkup/checkup'
+import type { WeaknessList } from '../checkup/history/history'
 
 const id = z.string().regex(/^[\w-]{1,64}$/)
 
@@ -32,6 +33,7 @@ const entry = z.object({
   end: z.enum(['COMPLETED', 'CANCELED', 'ERRORED']).nullable(),
   summary: textSchema.nullable(),
   left_out: z.array(z.string()).optional(),
+  is_recheck: z.literal(true).optional(),
 })
 
 const planOfSystem = {
@@ -49,6 +51,20 @@ export const checkupChannels = {
   /** The same check-up that was stopped continues. `study:stop` stops it. */
   'checkup:start': { by: 'engine', request: subject, response: z.object({ checkup: id }) },
   'checkup:continue': { by: 'engine', request: z.object({ checkup: id }), response: z.object({ checkup: id }) },
+  /** Runs only what showed these weaknesses, which are given by their ids. */
+  'checkup:again': {
+    by: 'engine',
+    request: subject
+      .pick({ system: true, set: true })
+      .extend({ weaknesses: z.array(z.string().max(2_000)).min(1).max(500) }),
+    response: z.object({ checkup: id }),
+  },
+  /** a list for each choice of values with which the system was checked, the latest first */
+  'checkups:weaknesses': {
+    by: 'files',
+    request: subject.pick({ system: true }),
+    response: z.custom<WeaknessList[]>(Array.isArray),
+  },
   'checkups:list': { by: 'files', request: z.object({}), response: z.array(entry) },
   'checkup:result': {
     by: 'files',

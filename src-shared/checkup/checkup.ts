@@ -6,6 +6,7 @@ import type { RunEnd } from '../run/report'
 import { type FindingKind, FINDINGS, type RowState, STATES } from '../vocabulary/checkup'
 import type { StudyProgress } from '../run/studies/study'
 import type { CallGraph } from '../services/service'
+import type { Coverage, EarlierWeakness } from './history/history'
 import type { AppliedAcceptance, Matrix, NotExamined, Retest, Weakness } from './weaknesses'
 
 /** What a person chooses for a check-up. */
@@ -132,6 +133,12 @@ export interface Checkup extends WithBlindSpots {
   /** absent = the system has no named requests or no dependencies */
   matrix?: Matrix
   not_examined?: NotExamined[]
+  /** absent in the results of earlier versions */
+  coverage?: Coverage
+  /** what it says about the weaknesses of the system's earlier check-ups; absent = it is the first */
+  earlier?: EarlierWeakness[]
+  /** the ids of the weaknesses that those have not shown */
+  new_weaknesses?: string[]
   /** the entries of the description's `accepted`; absent = it has none */
   accepted?: AppliedAcceptance[]
   /** present if every confirmed weakness fails it, unless that is accepted */
@@ -149,6 +156,8 @@ export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {
   end: RunEnd | null
   summary: Text | null
   left_out?: string[] | undefined
+  /** present if it has only looked for earlier weaknesses */
+  is_recheck?: true | undefined
 }
 
 /** Whether an id matches a pattern in which `*` stands for any text. A pattern without one may be any part of the id. */

@@ -16,6 +16,10 @@ export type FindingKind = (typeof FINDINGS)[number]
 /** Whether a finding outlasts its fault. A confirmed one fails the check-up. */
 export const isSevere = (finding: FindingKind): boolean => FINDINGS.indexOf(finding) <= FINDINGS.indexOf('no-recovery')
 
+/** The worst finding has the lowest rank, and none at all the highest. */
+export const findingRank = (finding: FindingKind | null): number =>
+  finding === null ? FINDINGS.length : FINDINGS.indexOf(finding)
+
 /**
  * How an experiment has ended, the worst first.
  *
@@ -86,6 +90,18 @@ export type CauseKind = (typeof CAUSES)[number]
 
 /** A weakness whose cause the runs don't show is named by its symptom. */
 export type WeaknessKind = CauseKind | FindingKind
+
+/**
+ * What a check-up says about a weakness of another one.
+ *
+ * - `unknown`: it has not examined the place, or another weakness may hide it.
+ * - `obsolete`: the system no longer has its service, link, requests or experiment. That doesn't show a fix.
+ */
+export type Presence = 'still-there' | 'gone' | 'unknown' | 'obsolete'
+
+/** The states in the list of a system's weaknesses, in its order. */
+export const KNOWN_STATES = ['open', 'accepted', 'obsolete', 'gone', 'expected'] as const
+export type KnownState = (typeof KNOWN_STATES)[number]
 
 /**
  * How a request fared without a service.

@@ -126,7 +126,7 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
   await stop.click()
   await expect(page.getByRole('button', { name: /^Stop/ })).toBeHidden()
   await page.getByRole('button', { name: '← shop' }).click()
-  await expect(page.getByRole('region', { name: 'Last check-up' }).getByRole('button')).toHaveText([
+  await expect(page.getByRole('region', { name: 'Weaknesses' }).getByRole('button')).toHaveText([
     'Open check-up',
     'Continue',
   ])

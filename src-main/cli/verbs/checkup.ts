@@ -20,6 +20,7 @@ import {
   previewCheckup,
   usableRemedies,
 } from '../../checkup/checkups'
+import { asRecheck } from '../../checkup/history'
 import { findingDrills } from '../../drills/findings'
 import { dataFolder } from '../../lab/processes/paths'
 import { projectIn } from '../../applications/compose/preparation/prepare'
@@ -30,11 +31,12 @@ import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'
 import { EXIT } from '../../setup/exit-codes.mjs'
 import { exporter, exportOptions } from '../export'
 import { aligned } from '../layout'
-import { flag, optional, optionalWord, repeatable } from '../options'
+import { flag, optional, repeatable, words } from '../options'
 import { note, type Output } from '../output'
 import { verboseOption } from '../progress'
 import { noteUnknownLinks, referenceOf, displayPath, systemNamed } from '../projects'
 import { readySystem } from '../ready-system'
+import { checkRecheckOptions, listWeaknesses, noteRecheck, summaryOfRecheck, weaknessesToRecheck } from '../recheck'
 import { type News, performStudy } from '../studying'
 import { linesOf, summaryOfDocument } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
@@ -53,13 +55,15 @@ interface Exported {
 export const checkup = verb({
   example: 'faultline checkup compose.yaml --out /tmp/checkup',
   notes: say.notes,
-  argument: optionalWord('SYSTEM', say.argument),
+  argument: words('SYSTEM [WEAKNESS…]', [0, Infinity], texts.recheck.verb.words(say.argument)),
   options: {
     set: repeatable(anyText('NAME=VALUE'), say.set),
     only: optional(listOf(anyText('PATTERN')), say.only),
     budget: optional(timeLimit, help.budget),
     strict: flag(help.strict),
     list: flag(say.list),
+    again: flag(texts.recheck.verb.again),
+    weaknesses: flag(texts.recheck.verb.weaknesses),
     new: flag(texts.help.verbs.compare.new),
     out: optional(path('DIR'), say.out),
     ...exportOptions(repeatFormatNames),
@@ -67,14 +71,19 @@ export const checkup = verb({
     wait: waitOption,
     trust: trustOption,
   },
-  async run({ argument: name, options, out }) {
+  async run({ argument: [name, ...names], options, out }) {
+    checkRecheckOptions(name, names, options)
     if (name === undefined) return listRecorded(out)
     if (options.out !== undefined && !options.list) requireOutput(options.out, 'result', CHECKUP_FILES)
     const named = referenceOf(systemNamed(name))
+    if (options.weaknesses) return listWeaknesses({ system: named, set: options.set }, out)
+    const asked = options.again ? await weaknessesToRecheck({ system: named, set: options.set }, names, out) : null
+    if (asked?.length === 0) return EXIT.held
     const planTextOf = (system: string): string => checkupPlanText({ system, set: options.set }, resolve('.'))
     const system = options.list ? named : await readySystem(named, planTextOf, options, out)
     const subject = { system, set: options.set, only: [...(options.only ?? [])], budgetMs: options.budget }
-    const examined = await examineSystem(subject, resolve('.'), dataFolder())
+    const whole = await examineSystem(subject, resolve('.'), dataFolder())
+    const examined = asked ? asRecheck(whole, asked) : whole
     if (options.list) return listExperiments(examined, out)
     await trustSystemOf(examined.plan, options.trust)
     const exportTo = await exporter(
@@ -98,22 +107,27 @@ export const checkup = verb({
       { plan: examined.plan, print: note, isVerbose: options.verbose, ended: lineOf, detail: soFar, news: newsOf },
     )
     const dir = options.out ?? join(data.runs, id)
-    out.line(summaryOfDocument(describeCheckup(result, { pathOf: (file) => displayPath(join(dir, file)) })))
+    const document = describeCheckup(result, { pathOf: (file) => displayPath(join(dir, file)) })
+    out.line(asked ? summaryOfRecheck(document) : summaryOfDocument(document))
     const modelOf: ModelOf = (run) => archive.model(run)
     const saved = await saveCheckup(result, dir, modelOf)
     const exported = await exportTo({ result, modelOf }, result.title, id, dir)
     for (const file of [...saved.slice(0, CHECKUP_FILES.length), ...exported]) out.line(file)
+    out.document(result)
+    if (asked) return exitOf(result)
     const playable = findingDrills(store, id).findIndex((one) => 'text' in one)
     if (playable >= 0) out.line(`\n${texts.ownDrills.finding.hint(id, playable + 1)}`)
+    noteRecheck(result, out)
     // The first page can be longer than the terminal.
     if (result.weaknesses?.length) out.line(`\n${linesOf(verdictOf(result))[0]}`)
     if (result.end === 'CANCELED') note(say.continue)
     if (result.left_out) note(help.largerBudget)
-    out.document(result)
-    if (result.end === 'CANCELED') return EXIT.canceled
-    return { passed: EXIT.held, failed: EXIT.notHeld, open: EXIT.inconclusive }[result.answer]
+    return exitOf(result)
   },
 })
+
+const exitOf = ({ end, answer }: Checkup): number =>
+  end === 'CANCELED' ? EXIT.canceled : { passed: EXIT.held, failed: EXIT.notHeld, open: EXIT.inconclusive }[answer]
 
 function soFar({ weaknesses = [] }: Checkup): string {
   const count = weaknesses.filter(({ confirmed, accepted }) => confirmed && accepted === undefined).length

@@ -6,7 +6,8 @@ import type { Text } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeCheckup } from '@shared/checkup/document/checkup'
-import { weaknessSectionId } from '@shared/checkup/document/weaknesses'
+import { weaknessesOf, weaknessSectionId } from '@shared/checkup/document/weaknesses'
+import { askedIn } from '@shared/checkup/history/recheck'
 import { localTime } from '@shared/result/words/numbers'
 import { type CheckupRow, worstFirst } from '@shared/checkup/checkup'
 import DocumentView from '../../document/DocumentView.vue'
@@ -20,6 +21,7 @@ import { canContinue, checkup } from '../../stores/checkup'
 import { call } from '../../stores/engine'
 import { navigation } from '../../stores/navigation'
 import { planner } from '../../stores/planner'
+import CheckAgain from './CheckAgain.vue'
 import CheckupForm from './CheckupForm.vue'
 import EarlierCheckups from './EarlierCheckups.vue'
 import WeaknessDrill from './WeaknessDrill.vue'
@@ -43,6 +45,16 @@ const plans = computed(() =>
     .filter(({ plan }) => plan !== null)
     .map((row) => ({ text: translated(row.name), run: () => openPlan(row) })),
 )
+
+/** the ids of the weaknesses that a recheck has not found gone */
+const unresolved = computed(() =>
+  (checkup.shown ? askedIn(checkup.shown) : []).flatMap(({ id, answer }) => (answer === 'gone' ? [] : id)),
+)
+
+const idsBySection = computed(() => {
+  const all = checkup.shown && !checkup.isMeasuring ? weaknessesOf(checkup.shown) : []
+  return new Map(all.map(({ id }, i) => [weaknessSectionId(i + 1), id]))
+})
 
 const drillsBySection = shallowRef(new Map<string, { checkup: string; finding: number; refusal: Text | null }>())
 
@@ -75,6 +87,7 @@ function openPlan({ id, plan }: CheckupRow): void {
     <NoticeBar v-if="unfinished" :title="say.unfinished" tone="plain">
       <p class="soft">{{ unfinished.title }}, {{ localTime(unfinished.started) }}</p>
       <template #actions>
+        <CheckAgain v-if="unresolved.length > 0" :of="checkup.shown!.subject" :ids="unresolved" />
         <button type="button" class="action primary" @click="checkup.resume(unfinished.checkup)">
           {{ t.compare.continue }}
         </button>
@@ -92,7 +105,10 @@ function openPlan({ id, plan }: CheckupRow): void {
           <SaveMenu :formats="repeatFormatNames" @save="checkup.save" />
         </template>
         <template #section="{ id }">
-          <WeaknessDrill v-if="drillsBySection.has(id)" v-bind="drillsBySection.get(id)!" />
+          <div v-if="idsBySection.has(id)" class="in-row gap-2 rigid">
+            <CheckAgain :of="checkup.shown!.subject" :ids="[idsBySection.get(id)!]" />
+            <WeaknessDrill v-if="drillsBySection.has(id)" v-bind="drillsBySection.get(id)!" />
+          </div>
         </template>
       </DocumentView>
     </div>

@@ -1,4 +1,4 @@
-<!-- The last check-up of a system: its headline, and the way to open or continue it. -->
+<!-- The weaknesses of a system over all its check-ups, and the way to open or continue the last one. -->
 <script setup lang="ts">
 import { computed, onMounted, watch } from 'vue'
 import { texts } from '@shared/languages'
@@ -11,6 +11,7 @@ import { canContinue, checkup } from '../../stores/checkup'
 import { loadable } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
+import WeaknessList from './WeaknessList.vue'
 
 const props = defineProps<{ system: string; hasErrors?: boolean }>()
 const emit = defineEmits<{ start: [] }>()
@@ -26,14 +27,30 @@ const verdict = computed(() => {
   return blocksOf(describeCheckup(result.value)).find((block) => block.kind === 'verdict') ?? null
 })
 
+const { value: loaded, load: loadLists } = loadable('checkups:weaknesses')
+/** one for each choice of settings. What is expected is no weakness to work on */
+const lists = computed(() =>
+  (loaded.value ?? [])
+    .map((list) => ({ ...list, weaknesses: list.weaknesses.filter(({ state }) => state !== 'expected') }))
+    .filter(({ weaknesses }) => weaknesses.length > 0),
+)
+
 onMounted(checkup.list)
+watch(
+  () => props.system,
+  () => (loaded.value = null),
+)
+watch([() => props.system, () => checkup.stored], ([system]) => loadLists({ system }), { immediate: true })
 watch(last, (now) => now?.summary && load({ checkup: now.checkup }), { immediate: true })
 </script>
 
 <template>
-  <PanelBox fill :title="say.title">
-    <p v-if="last" class="soft small rigid">{{ localTime(last.started) }}</p>
+  <PanelBox fill :title="texts.recheck.list.title">
+    <p v-if="last" class="soft small rigid">{{ texts.grammar.labelled(say.title, localTime(last.started)) }}</p>
     <p v-if="isInProgress" class="grow">{{ say.inProgress }}</p>
+    <div v-else-if="lists.length > 0" class="summary grow" tabindex="0">
+      <WeaknessList v-for="list in lists" :key="list.set.join()" :list="list" :has-siblings="loaded!.length > 1" />
+    </div>
     <p v-else-if="last" class="summary grow prose selectable" tabindex="0">
       <template v-if="verdict">
         <strong :class="`tone-${verdict.tone}`">{{ verdict.headline }}</strong> {{ verdict.sentence }}

@@ -1,8 +1,9 @@
 /** Two check-ups side by side. Only confirmed findings count as a change. */
 import { texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { formerIdAmong } from '../accepted'
-import { type Checkup, type CheckupRow, isJudged, isWeakness } from '../checkup'
+import { type Checkup, type CheckupRow, isJudged } from '../checkup'
+import { examinationOf } from '../history/examination'
+import { matchesOf, presenceOf } from '../history/presence'
 import type { Weakness } from '../weaknesses'
 import {
   type Cell,
@@ -15,7 +16,7 @@ import {
   verdictBlock,
   warning,
 } from '../../result/document'
-import { FINDINGS } from '../../vocabulary/checkup'
+import { findingRank, FINDINGS } from '../../vocabulary/checkup'
 import { noticedOf, resultOf } from './rows'
 import { symptomOf } from './weaknesses'
 
@@ -48,51 +49,58 @@ export function compareCheckups(before: Checkup, after: Checkup): CheckupChanges
   return {
     checkups: [before.checkup, after.checkup],
     rows: worseFirst(rows),
-    ...(before.weaknesses && after.weaknesses && { weaknesses: worseFirst(compareWeaknesses(before, after)) }),
+    ...(before.weaknesses &&
+      after.weaknesses && {
+        weaknesses: pairsOf(before, after).map(({ id, before: a, after: b, change }) => ({
+          id,
+          before: symptomIn(a),
+          after: symptomIn(b),
+          change,
+        })),
+      }),
   }
 }
 
 const worseFirst = <T extends { change: Change }>(all: readonly T[]): T[] =>
   all.toSorted((a, b) => CHANGES.indexOf(a.change) - CHANGES.indexOf(b.change))
 
-function compareWeaknesses(before: Checkup, after: Checkup): NonNullable<CheckupChanges['weaknesses']> {
-  const ids = new Set([...idsOf(after, before), ...idsOf(before, after)])
-  const sideOf = (one?: Weakness): Symptom | null =>
-    one ? { finding: one.finding, confirmed: one.confirmed, ...(one.accepted && { accepted: one.accepted }) } : null
-  return [...ids].map((id) => {
-    const [a, b] = sidesOf(id, before, after)
-    const rank = (one?: Weakness): number =>
-      !one ? Infinity : one.finding ? FINDINGS.indexOf(one.finding) : FINDINGS.length
-    const [worse, other, change] =
-      rank(a) < rank(b) ? ([a!, after, 'better'] as const) : ([b!, before, 'worse'] as const)
-    const isClear = worse.confirmed && lacksSymptom(other, worse)
-    return {
-      id,
-      before: sideOf(a),
-      after: sideOf(b),
-      change: rank(a) === rank(b) ? 'same' : isClear ? change : 'unclear',
-    }
+/** A weakness in both check-ups, or in one of them. */
+type Pair = { id: string; before?: Weakness | undefined; after?: Weakness | undefined; change: Change }
+
+function pairsOf(before: Checkup, after: Checkup): Pair[] {
+  const kept = (before.weaknesses ?? []).flatMap((one): Omit<Pair, 'change'>[] => {
+    const matches = matchesOf(one, before, after)
+    return matches.length === 0
+      ? [{ id: one.id, before: one }]
+      : matches.map((now) => ({ id: now.id, before: one, after: now }))
   })
+  const added = (after.weaknesses ?? []).filter((one) => !kept.some((pair) => pair.after === one))
+  const rank = (one?: Weakness): number => (one ? findingRank(one.finding) : Infinity)
+  const pairs = [...added.map((one): Omit<Pair, 'change'> => ({ id: one.id, after: one })), ...kept]
+  return worseFirst(
+    pairs.map((pair): Pair => {
+      const { before: a, after: b } = pair
+      if (rank(a) === rank(b)) return { ...pair, change: 'same' }
+      const [worse, own, other, change] =
+        rank(a) < rank(b) ? ([a!, before, after, 'better'] as const) : ([b!, after, before, 'worse'] as const)
+      // A milder symptom counts only where the worse one was looked for.
+      const isClear =
+        a && b
+          ? examinationOf(worse, own, other).isExamined && !hasSymptom(other, worse)
+          : presenceOf(worse, own, other).answer === 'gone'
+      return { ...pair, change: worse.confirmed && isClear ? change : 'unclear' }
+    }),
+  )
 }
 
-/** Returns the id of each weakness of a check-up. If an earlier version made it, the other one may know today's id. */
-function idsOf({ weaknesses: own = [] }: Checkup, { weaknesses: others = [] }: Checkup): string[] {
-  const ids = own.map(({ id }) => id)
-  return ids.map((id) => others.find((one) => formerIdAmong(ids, one, others) === id)?.id ?? id)
-}
+/** Whether the experiments that show the worst symptom of a weakness have it in this check-up too. */
+const hasSymptom = (checkup: Checkup, { shown_by, finding }: Weakness): boolean =>
+  shown_by.some(
+    (shown) => shown.finding === finding && rowIn(checkup, shown.row)?.findings.some((one) => one.finding === finding),
+  )
 
-/** Whether a check-up has judged the experiments that show the worst symptom of a weakness, and none of them had it. */
-function lacksSymptom(checkup: Checkup, { shown_by, finding }: Weakness): boolean {
-  const rows = shown_by.filter((one) => one.finding === finding).map(({ row }) => rowIn(checkup, row))
-  const hasIt = (row: CheckupRow): boolean =>
-    finding === null ? isWeakness(row) : row.findings.some((one) => one.finding === finding)
-  return rows.every((row) => row !== undefined && isJudged(row) && !hasIt(row))
-}
-
-const sidesOf = (id: string, before: Checkup, after: Checkup): (Weakness | undefined)[] => [
-  before.weaknesses?.[idsOf(before, after).indexOf(id)],
-  after.weaknesses?.[idsOf(after, before).indexOf(id)],
-]
+const symptomIn = (one?: Weakness): Symptom | null =>
+  one ? { finding: one.finding, confirmed: one.confirmed, ...(one.accepted && { accepted: one.accepted }) } : null
 
 const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.find((row) => row.id === id)
 
@@ -119,12 +127,13 @@ const wordFor = (change: Change, text = say.kinds[change]): Inline =>
   change === 'same' ? { kind: 'note', text } : { kind: 'tone', tone: TONES[change], text }
 
 export function describeCheckupChanges(before: Checkup, after: Checkup): Document {
-  const { rows, weaknesses = [] } = compareCheckups(before, after)
+  const { rows } = compareCheckups(before, after)
+  const weaknesses = before.weaknesses && after.weaknesses ? pairsOf(before, after) : []
   const count = (change: Change): number => rows.filter((row) => row.change === change).length
   const has = (change: Change): boolean => [...rows, ...weaknesses].some((one) => one.change === change)
   const overall = has('worse') && has('better') ? 'mixed' : CHANGES.find(has)!
-  const added = weaknesses.filter((one) => one.change === 'worse' && one.before === null).length
-  const gone = weaknesses.filter((one) => one.change === 'better' && one.after === null).length
+  const added = weaknesses.filter((one) => one.change === 'worse' && !one.before).length
+  const gone = weaknesses.filter((one) => one.change === 'better' && !one.after).length
   const sentence = texts.grammar.sentences([
     ...(added + gone > 0 ? [named.count(added, gone)] : []),
     say.sentence(count('worse'), count('better'), count('same'), count('unclear')),
@@ -139,8 +148,7 @@ export function describeCheckupChanges(before: Checkup, after: Checkup): Documen
       b ? noticedOf(b) : null,
     ]
   })
-  const ofWeaknesses = weaknesses.map(({ id, change }): Cell[] => {
-    const [a, b] = sidesOf(id, before, after)
+  const ofWeaknesses = weaknesses.map(({ id, before: a, after: b, change }): Cell[] => {
     const text = change === 'unclear' || (a && b) ? say.kinds[change] : a ? named.gone : named.new
     return [id, wordFor(change, text), a ? symptomOf(a) : null, b ? symptomOf(b) : null, translated((b ?? a)!.title)]
   })

@@ -24,6 +24,7 @@ import {
 } from '../../result/document'
 import { duration } from '../../result/words/numbers'
 import type { Reliance } from '../../vocabulary/checkup'
+import { withEarlier } from './earlier'
 import { detailsOf, tableOf } from './rows'
 import { acceptingSection, BLIND_SPOTS_MAX, overviewOf, type Reach, verdictOf, weaknessSections } from './weaknesses'
 
@@ -32,7 +33,10 @@ const { summary, matrix: needs, others } = texts.checkupReport
 
 const TITLED = { isBelow: true, isTitled: true } as const
 
-export function describeCheckup(checkup: Checkup, reach: Reach = {}): Document {
+export const describeCheckup = (checkup: Checkup, reach: Reach = {}): Document =>
+  withEarlier(describeAlone(checkup, reach), checkup)
+
+function describeAlone(checkup: Checkup, reach: Reach): Document {
   const rows = worstFirst(checkup.rows)
   const found = rows.filter(({ state }) => state === 'found')
   const runs = rows.flatMap((row) => [

@@ -78,6 +78,7 @@ import { postmortems } from './postmortems'
 import { powerCut } from './power-cut'
 import { processes } from './processes'
 import { reading } from './reading'
+import { recheck } from './recheck'
 import { recording } from './recording'
 import { recordings } from './recordings'
 import { recovering } from './recovering'
@@ -190,6 +191,7 @@ export const texts = {
   powerCut,
   processes,
   reading,
+  recheck,
   recording,
   recordings,
   recovering,

@@ -63,8 +63,11 @@ export function allLinks(cluster: Cluster): Link[] {
 }
 
 /** Returns the names of the links between services, such as `web->db`. */
-export const linkNames = ({ services }: { services: readonly Pick<PlanService, 'name' | 'calls'>[] }): string[] =>
-  services.flatMap(({ name, calls }) => calls.map((called) => `${name}->${called}`))
+export const linkNames = ({
+  services,
+}: {
+  services: readonly { name: string; calls: readonly string[] }[]
+}): string[] => services.flatMap(({ name, calls }) => calls.map((called) => `${name}->${called}`))
 
 /** Returns the nodes that have client paths: those of the services that requests go to. */
 export function entryNodes({ cluster: { services }, workload }: System): string[] {

@@ -1,0 +1,15 @@
+<!-- The button that runs only what showed some weaknesses, to see whether they are gone. -->
+<script setup lang="ts">
+import { texts } from '@shared/languages'
+import type { CheckupSubject } from '@shared/checkup/checkup'
+import { checkup } from '../../stores/checkup'
+import { live } from '../../stores/live'
+
+defineProps<{ of: Pick<CheckupSubject, 'system' | 'set'>; ids: string[] }>()
+</script>
+
+<template>
+  <button type="button" class="action rigid one-line" :disabled="!live.canStart" @click="checkup.again(of, ids)">
+    {{ ids.length > 1 ? texts.recheck.list.all : texts.recheck.list.button }}
+  </button>
+</template>
