@@ -1,12 +1,14 @@
 /** The drills that the weaknesses of drawn check-ups become. */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import { drillPlan, SLOWEST_PACE } from '@shared/plan/templates/drill'
 import type { RequestImpact } from '@shared/run/figures/impact'
 import type { Weakness } from '@shared/checkup/weaknesses'
+import { checkupPlanText } from '../../../src-main/checkup/checkups'
 import { drillOfWeakness } from '../../../src-main/checkup/drill'
 import { systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { checkedUp, type Drawn } from './drawn'
+import { describeSystem, type DrawnCall, drawTimeouts, GOOD } from './drawn-facts'
 
 const systems = systemsFrom('.')
 const failing = (error: string, good = 0) => ({ good, error: { error, requests: 45 - good } })
@@ -21,7 +23,11 @@ async function drillOf(system: string, only: string, drawn: Drawn, more: Partial
     { only: [only] },
   )
   const reportOf = (id: string) => runs.find(({ report }) => report.run === id)?.report ?? null
-  const drill = drillOfWeakness({ ...result.weaknesses![0]!, ...more }, { checkup: result, reportOf, systems })
+  const basePlan = () => checkupPlanText(result.subject, '.')
+  const drill = drillOfWeakness(
+    { ...result.weaknesses![0]!, ...more },
+    { checkup: result, reportOf, basePlan, systems },
+  )
   if ('refusal' in drill) return { refusal: String(drill.refusal) }
   expect(drillPlan(drill.text, systems, 1, SLOWEST_PACE)).not.toBeNull()
   return parsePlan(drill.text, systems).plan!
@@ -77,4 +83,43 @@ it.each([
   ['a lost write', 'faultline', 'power-cut', { values: { lost_writes: 1 } }, {}, /check of the data/],
 ] as const)('refuses %s', async (_what, system, only, drawn, more, reason) => {
   expect(await drillOf(system, only, drawn, more)).toEqual({ refusal: expect.stringMatching(reason) })
+})
+
+describe('a weakness that only single requests have shown', () => {
+  function drillOfCalls(...calls: DrawnCall[]) {
+    const requests = { page: calls }
+    return drillOf(describeSystem(requests), 'timeouts', { more: { timeouts: drawTimeouts(requests) } })
+  }
+  const link = 'web->pay'
+
+  it('gets the fault of the matching experiment for the whole incident', async () => {
+    expect(await drillOfCalls({ link, timeoutMs: null, user: GOOD })).toMatchObject({
+      timeline: [{ id: 'pay-silent', forMs: null }],
+      drill: { messages: [{ text: 'Customers wait too long for answers to their page requests.' }] },
+    })
+  })
+
+  it('gets both faults for a fallback without a timeout', async () => {
+    const fallbacks = [{ link: 'web->spare', call: 'GET /item' }]
+    const spare = { link: 'web->spare', timeoutMs: null, fallback_of: { link, call: 'GET /item' } }
+    expect(await drillOfCalls({ link, user: GOOD, after: { reset: { fallbacks } } }, spare)).toMatchObject({
+      timeline: [
+        { target: { text: link }, forMs: null },
+        { target: { text: 'web->spare' }, forMs: null },
+      ],
+    })
+  })
+
+  it('gets a short fault and a restart for a crash', async () => {
+    expect(await drillOfCalls({ link, after: { error: { exited: ['web'] } } })).toMatchObject({
+      timeline: [{ id: 'pay-failing', forMs: expect.any(Number) }],
+      drill: { steps: [{ fault: 'restart', target: { text: 'web' } }] },
+    })
+  })
+
+  it('is refused with the command of that experiment if a cache hides its call', async () => {
+    expect(await drillOfCalls({ link, timeoutMs: null, user: GOOD, is_cached: true })).toEqual({
+      refusal: expect.stringMatching(/faultline checkup .*system.yaml --only pay-silent$/),
+    })
+  })
 })
