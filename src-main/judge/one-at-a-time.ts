@@ -87,7 +87,7 @@ function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedR
   }
 }
 
-function foundInRounds({ rounds = [] }: LongRecords, plan: Plan, run: TimedRun): Found {
+function foundInRounds({ rounds = [], closing }: LongRecords, plan: Plan, run: TimedRun): Found {
   const judged = judgeTimeouts(plan, rounds, run.closing?.end, closing?.loadStartNs ?? 0)
   const restarted = run.events.flatMap((event) =>
     event.kind === 'node-exited' && event.restarts ? (serviceOf(plan.cluster, event.node)?.name ?? []) : [],
