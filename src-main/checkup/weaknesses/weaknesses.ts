@@ -7,7 +7,7 @@ import type { ExpectationResult } from '@shared/run/report'
 import type { Checkup, CheckupRow } from '@shared/checkup/checkup'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { Weakness } from '@shared/checkup/weaknesses'
-import { type FindingKind, FINDINGS, type WeaknessKind } from '@shared/vocabulary/checkup'
+import { findingRank, type WeaknessKind } from '@shared/vocabulary/checkup'
 import { findingOf } from '../experiments/metrics'
 import type { Basis } from '../experiments/experiment'
 import { type Count, countsOf, isConfirmed, isFresh, isOnRecord, missedFor } from '../findings'
@@ -48,7 +48,7 @@ export function isConfirmedElsewhere(attempt: ExperimentRuns, all: readonly Expe
   const observed = new CheckupObservations(all, attempt.basis)
   const known = all.flatMap((other) => (other === attempt ? [] : partsOf(other, observed)))
   return partsOf(attempt, observed).every(({ id, finding }) =>
-    known.some((one) => one.confirmed && one.id === id && rankOf(one.finding) <= rankOf(finding)),
+    known.some((one) => one.confirmed && one.id === id && findingRank(one.finding) <= findingRank(finding)),
   )
 }
 
@@ -145,10 +145,8 @@ function singlePoints({ id, sentence, runs }: CheckupRow, { experiment }: Experi
   }))
 }
 
-const rankOf = (finding: FindingKind | null): number => (finding === null ? FINDINGS.length : FINDINGS.indexOf(finding))
-
 const byRank = (a: Weakness, b: Weakness): number =>
-  Number(b.confirmed) - Number(a.confirmed) || rankOf(a.finding) - rankOf(b.finding)
+  Number(b.confirmed) - Number(a.confirmed) || findingRank(a.finding) - findingRank(b.finding)
 
 /** The worst confirmed part gives the symptom, and the most telling confirmed one the words. */
 function merged(parts: Part[]): Weakness {
@@ -158,7 +156,7 @@ function merged(parts: Part[]): Weakness {
   const { weight: _weight, ...quoted } = equal.toSorted((a, b) => (b.weight ?? 0) - (a.weight ?? 0))[0]!
   const shown = [quoted, ...ranked]
     .flatMap((part) => part.shown_by)
-    .sort((a, b) => rankOf(a.finding) - rankOf(b.finding))
+    .sort((a, b) => findingRank(a.finding) - findingRank(b.finding))
   return {
     ...quoted,
     finding,
