@@ -119,6 +119,7 @@ function weaknessOf(row: CheckupRow, found: EffectFinding): Weakness {
     ...{ kind: finding, title: headline, sentence, advice: remedy },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
     ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },
+    ...(found.logged && { logged: found.logged }),
     retest: { kind: 'call-by-call', request, faults },
   }
 }

@@ -19,8 +19,9 @@ import { judgeEffectExpectations, judgeTimeoutExpectations } from './expectation
 import { disturbancesOf } from './fidelity'
 import { nodeSpans } from './leadership'
 import { interventionsOf } from './interventions'
-import { logsOfResult } from './logs'
+import { logsOfResult, logsOfWholeRun } from './logs'
 import { goodOf } from './requests'
+import { withTracesOfAttempts, withTracesOfRounds } from './services/logged-traces'
 import { type TimedRun, timedRun } from './timed-run'
 import { buildTimeline } from './timeline'
 
@@ -74,8 +75,12 @@ export function judgeOneAtATime(records: LongRecords, plan: Plan): ReportModel {
     nodeSpans: nodeSpans(plan, events, shown.toMs),
     leaderless: null,
   })
-  const logs = logsOfResult(records.logs ?? [], records.closing?.loadStartNs ?? null, { report, timeline })
-  return { report, faults: [], ...aboutModel(run, plan), timeline, logs }
+  const loadStartNs = records.closing?.loadStartNs ?? null
+  const logged = [[...(records.logs ?? [])], loadStartNs, { report, timeline }] as const
+  const all = { plan, lines: logsOfWholeRun(...logged).lines, loadStartNs: loadStartNs ?? 0 }
+  if (report.effects) report.effects = withTracesOfAttempts(report.effects, records.attempts ?? [], all)
+  if (report.timeouts) report.timeouts = withTracesOfRounds(report.timeouts, records.rounds ?? [], all)
+  return { report, faults: [], ...aboutModel(run, plan), timeline, logs: logsOfResult(...logged) }
 }
 
 function foundInAttempts({ attempts = [] }: LongRecords, plan: Plan, run: TimedRun): Found {

@@ -3,6 +3,7 @@
  * without a fault. A *finding* is a way in which it leaves something else, or answers wrongly, under a fault.
  */
 import type { Text } from '../languages/text'
+import type { LoggedError } from '../logged-error'
 import type { FindingKind } from '../vocabulary/call-by-call'
 import type { Intended } from '../workload/intended'
 import type { FaultOnCall } from './settings'
@@ -102,6 +103,8 @@ export interface EffectFinding {
   /** the numbers of the attempts that showed it, and of the one without a fault that was made between them */
   attempts: number[]
   control: number
+  /** the stack trace that the caller logged in those attempts, and never without a fault */
+  logged?: LoggedError
   /** the request under the faults, and the user's repeat after an error */
   sending: ShownSending
   repeat?: ShownSending

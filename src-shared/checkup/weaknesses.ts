@@ -2,6 +2,7 @@
 import type { BrokenCall } from '../call-by-call/effects'
 import type { Acceptance } from '../descriptions/sections/accepted'
 import type { Text } from '../languages/text'
+import type { LoggedError } from '../logged-error'
 import type { FindingKind, Reliance, WeaknessKind } from '../vocabulary/checkup'
 
 /** One thing to fix. Several rows can show it, and one row can show several. */
@@ -10,7 +11,7 @@ export interface Weakness {
   id: string
   /** the id that earlier versions gave it. They numbered further weaknesses with the same one: `ID:2`, `ID:3` */
   former_id?: string
-  /** the ids that it has if another of its faults is tried first. `accepted` may name any of them */
+  /** the ids that it has if another fault or experiment shows it. `accepted` may name any of them */
   other_ids?: string[]
   kind: WeaknessKind
   /** what is wrong, in a few words */
@@ -31,31 +32,20 @@ export interface Weakness {
   requests: string[]
   /** their commonest error; absent = they had none */
   error?: string
-  /** the link that is blamed; absent = none is */
+  /** the link that is blamed, or else the one that was broken. In a system of services, this or `service` is present */
   link?: string
-  /** the service or node that has to change; absent = the runs don't show which */
+  /** the service or node that has to change. If nothing is blamed: the one that was broken, or that gets the requests */
   service?: string
   /** It is no discovery, as that a request needs its database. The headline neither names nor counts it */
   is_expected?: true
   /** the error that a service logged meanwhile; absent = none logged a stack trace */
   logged?: LoggedError
-  /** absent in the results of earlier versions */
+  /** absent if it shows only after other faults, and in the results of earlier versions */
   retest?: Retest
   /** the id of the experiment that puts a load through the same fault; absent = a load has shown it, or none would */
   under_load?: string
   /** why the description accepts it; absent = it doesn't */
   accepted?: string
-}
-
-/** The gist of a stack trace. */
-export interface LoggedError {
-  service: string
-  /** such as `KeyError: 'price'` */
-  error: string
-  /** the innermost frame in the application's own code, such as `app/orders.py:42`; absent = it has none */
-  place?: string
-  /** the text of that line, if the trace shows it */
-  code?: string
 }
 
 /** What has to run to see whether a weakness is still there. */

@@ -5,6 +5,7 @@
 import type { Text } from '../languages/text'
 import { type CallKind, type ProtocolName, traitsOf } from '../protocols/protocols'
 import type { UnreadFields } from '../protocols/unread'
+import type { LoggedError } from '../logged-error'
 import type { BadAnswerKind, FailureKind, TimeoutFlagKind, WaitKind } from '../vocabulary/timeouts'
 import type { SlowOutcome, TimeoutAdvice, ValuePlace } from './advice'
 
@@ -170,6 +171,8 @@ export interface Reaction {
   lasts?: LastingDamage
   /** when the question was asked, since the load start of the run. It finds the lines that services logged meanwhile */
   period?: { from_ms: number; to_ms: number }
+  /** the stack trace that the caller, or a service that exited, logged in that time and never without a fault */
+  logged?: LoggedError
 }
 
 /** The request went on failing after the fault, until the lab restarted a service. */

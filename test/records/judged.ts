@@ -36,6 +36,8 @@ export interface JudgedCheckup {
   checkup: Checkup
   readonly document: Document
   runs: StudyRun[]
+  /** Concludes from the same judged runs once more. */
+  conclude(): Checkup
 }
 
 /**
@@ -125,9 +127,11 @@ function judgeCheckup(store: Store, name: string, modelOf: (run: string) => Repo
     const { report, timeline } = modelOf(run)
     return { variant, report, timeline }
   })
-  const checkup = design.combine({ seeds, runs }, { ...stored, comparison: study, invalid: [], seed: seeds[0]! })
+  const conclude = () => design.combine({ seeds, runs }, { ...stored, comparison: study, invalid: [], seed: seeds[0]! })
+  const checkup = conclude()
   return {
     checkup,
+    conclude,
     get document() {
       return describeCheckup(checkup)
     },

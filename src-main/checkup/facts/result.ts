@@ -11,7 +11,7 @@ import { applyEdits, removeValue } from '@shared/yaml/edit'
 import { type Basis, TIMEOUTS_ID } from '../experiments/experiment'
 import { timeoutsRun } from '../experiments/one-at-a-time'
 import { findExits, findLastingDamage, findLostConnections, findWrongAnswers } from './damage'
-import { experimentsFor, type Fact, type Facts, factsIn, outerLinks, unique } from './fact'
+import { experimentsFor, type Fact, type Facts, factsIn, outerLinks, reactionsOf, subjectsOn, unique } from './fact'
 import { likelyNeeds, matrixOf, unverifiedWrites } from './matrix'
 import { findDependences, findNeeds } from './needs'
 import { findEarlyRetries, findStorms } from './retries'
@@ -90,6 +90,10 @@ function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { wea
   const row = `${TIMEOUTS_ID}-${id.replaceAll('->', '-to-').replace(/[^\p{L}\d_-]+/gu, '-')}`
   const retest = retestOf(facts, equal)
   const underLoad = quoted.underLoad ?? experimentsFor(facts, fault)[0]!
+  const logged = subjectsOn(facts, fault.link)
+    .filter(({ call }) => call.request === null || requests.includes(call.request))
+    .flatMap(reactionsOf)
+    .find((one) => one.kind === fault.kind && one.logged)?.logged
   return {
     weakness: {
       ...{ id, ...(otherIds.length > 0 && { other_ids: otherIds }), kind, title, sentence },
@@ -97,6 +101,7 @@ function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { wea
       ...{ finding, confirmed: true, shown_by: [{ row, finding }], run, requests },
       ...(kind === 'hard-dependency' ? { service: calleeOf(link) } : { link, service: callerOf(link) }),
       ...(isExpected && { is_expected: true }),
+      ...(logged && { logged }),
       ...{ retest, under_load: underLoad },
     },
     row: {

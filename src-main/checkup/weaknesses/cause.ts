@@ -1,54 +1,77 @@
-/** The interface of a cause, and what it is given: one run with the symptoms that no other cause has explained. */
+/** The interface of a detector, and what it is given: one run, with what its faults have broken and its symptoms. */
 import type { Text } from '@shared/languages/text'
+import { linkNames } from '@shared/plan/topology/services'
+import type { RequestImpact } from '@shared/run/figures/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { WeaknessKind } from '@shared/vocabulary/checkup'
 import type { CheckedMetric } from '../experiments/metrics'
 import type { Basis, Experiment } from '../experiments/experiment'
-import type { CheckupObservations } from './reliance'
+import type { Broken } from './broken'
+
+/** A missed expectation. One about the nodes or links of several services is split into one for each `service`. */
+export type Symptom = ExpectationResult & { service?: string | undefined }
 
 export interface Case {
   experiment: Experiment
   basis: Basis
   report: Report
-  /** the report of the same fault for half a minute; absent = it has not run */
-  longReport?: Report | undefined
-  /** the expectations that this run has missed, and that are still unexplained; never empty */
-  symptoms: ExpectationResult[]
-  /** how each request fared in all experiments */
-  observed: CheckupObservations
+  broken: Broken
+  /** never empty */
+  symptoms: Symptom[]
 }
 
 export interface Explanation {
+  kind: WeaknessKind
   /** the second half of the id. It may depend on names, but not on figures or on the order of runs */
   place: string
   /** the place that earlier versions gave it, if that was another one */
   formerPlace?: string
+  /** the places that it has in other experiments */
+  otherPlaces?: string[]
   /** the symptoms that the explanation covers; one without any is ignored */
-  symptoms: ExpectationResult[]
+  symptoms: Symptom[]
   /** further ones that follow from those, and so can't confirm it */
-  following?: ExpectationResult[]
+  following?: Symptom[]
+  /** the requests that suffered from it; absent = all that its symptoms are about */
+  victims?: RequestImpact[]
   title: Text
   /** what was seen, in whole sentences */
   seen: Text[]
   link?: string | undefined
   service?: string | undefined
+  /** the links of which one has caused it; absent = `link`, or else any of the run's suspects */
+  suspects?: string[]
+  isExpected?: boolean
   /** among the explanations with one id and equally bad symptoms, the highest is quoted; absent = 0 */
   weight?: number
 }
 
-export interface WeaknessRule {
-  kind: WeaknessKind
-  /** Returns nothing unless the run has the evidence. */
-  explain(one: Case): Explanation[]
-}
+/** What a detector says about its link or service; null = the run doesn't show its weakness there. */
+export type Detected = Omit<Explanation, 'kind'> | null
 
-export const withMetric = ({ symptoms }: Pick<Case, 'symptoms'>, ...metrics: CheckedMetric[]): ExpectationResult[] =>
+/** It gets all symptoms of the run, and never learns what other detectors say. */
+export type Detector = (one: Case) => Explanation[]
+
+const onEach =
+  (placesOf: (one: Case) => string[]) =>
+  (kind: WeaknessKind, detect: (place: string, one: Case) => Detected): Detector =>
+  (one) =>
+    placesOf(one).flatMap((place) => {
+      const found = detect(place, one)
+      return found && found.symptoms.length > 0 ? [{ ...found, kind }] : []
+    })
+
+export const onEachLink = onEach(({ basis }) => linkNames(basis.plan.cluster))
+
+export const onEachService = onEach(({ basis }) => basis.plan.cluster.services.map(({ name }) => name))
+
+export const withMetric = ({ symptoms }: Pick<Case, 'symptoms'>, ...metrics: CheckedMetric[]): Symptom[] =>
   symptoms.filter(({ metric }) => (metrics as string[]).includes(metric))
 
 /** Returns the symptoms that say that requests failed or were late during the fault. */
-export const failures = (one: Case): ExpectationResult[] =>
+export const failures = (one: Pick<Case, 'symptoms'>): Symptom[] =>
   withMetric(one, 'unavailability.longest', 'availability', 'availability.slices')
 
-export const unrecovered = (one: Case): ExpectationResult[] => withMetric(one, 'recovery.from_heal')
+export const unrecovered = (one: Pick<Case, 'symptoms'>): Symptom[] => withMetric(one, 'recovery.from_heal')
 
-export const hangs = (one: Pick<Case, 'symptoms'>): ExpectationResult[] => withMetric(one, 'response.p90')
+export const hangs = (one: Pick<Case, 'symptoms'>): Symptom[] => withMetric(one, 'response.p90')

@@ -1,14 +1,21 @@
 /** Reads from the report of a run what its requests, links and services did. */
+import type { LoggedError } from '@shared/logged-error'
 import type { Message } from '@shared/languages/text'
 import { waitMsOf } from '@shared/result/facts/blame'
 import { waitClause } from '@shared/result/words/waits'
-import { type Aftermath, LATE, type LinkPeriod, type RequestImpact } from '@shared/run/figures/impact'
+import { type Aftermath, LATE, type RequestImpact } from '@shared/run/figures/impact'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
 import type { ExpectationResult, Report } from '@shared/run/report'
+import type { LinkUse } from '@shared/timeouts/timeouts'
 import { linkDuring, linkIn } from '../experiments/earlier'
 import { strayLimit } from '../experiments/expectations'
-import { checkOf } from '../experiments/metrics'
+import type { Basis } from '../experiments/experiment'
+import { checkOf, findingOf } from '../experiments/metrics'
+import { hasGotBy } from '../facts/fact'
+import { isBystander } from '../facts/uses'
 import { duringFault, judgedFault } from '../judged'
+import { canReach } from '../paths'
+import { type Case, type Symptom, withMetric } from './cause'
 
 /** How bad requests ended: too late but right, without an answer while their users waited, or with an error. */
 export type RequestEnding = 'late' | 'unanswered' | 'error'
@@ -41,6 +48,17 @@ export const stillFailing = (report: Report): RequestImpact[] => {
 export const hurtAfterwards = (report: Report): RequestImpact[] =>
   (aftermathIn(report)?.requests ?? []).filter(isHurt).sort((a, b) => badRequestShare(b) - badRequestShare(a))
 
+/** A request that a proxy in front ends after this time has waited too. */
+const WAIT_MS_MIN = 1_000
+
+/** Whether the first of these requests waits, instead of failing at once. */
+export const areWaiting = ([worst]: readonly RequestImpact[]): boolean =>
+  worst !== undefined && (endingOf(worst) !== 'error' || (worst.response_ms.p50 ?? 0) >= WAIT_MS_MIN)
+
+/** Returns the checks that miss the effect of a request. */
+export const missingEffects = (one: Case): Symptom[] =>
+  withMetric(one, 'check').filter((check) => findingOf(check, one.report) !== 'done-twice')
+
 export const symptomNames = (symptoms: readonly ExpectationResult[]): string[] => [
   ...new Set(symptoms.flatMap(({ op }) => op ?? [])),
 ]
@@ -56,7 +74,7 @@ export function affectedRequests(symptoms: readonly ExpectationResult[], report:
 }
 
 /** Puts violated checks together that miss the same requests, with the largest loss first. Other symptoms are one group. */
-export function byLoss(symptoms: readonly ExpectationResult[], report: Report): ExpectationResult[][] {
+export function byLoss(symptoms: readonly Symptom[], report: Report): Symptom[][] {
   const sizeOf = ([first]: ExpectationResult[]): number => checkOf(first!, report)?.violations ?? 0
   const groups = Map.groupBy(symptoms, (symptom) => {
     const check = checkOf(symptom, report)
@@ -73,9 +91,11 @@ export function factsOf<K extends ServiceFact['kind']>(report: Report, kind: K):
     .filter((fact): fact is Extract<ServiceFact, { kind: K }> => fact.kind === kind && fact.at_ms >= fromMs)
 }
 
+/** Returns the stack trace that a service has logged since the fault, and never before it. */
+export const traceOf = (service: string, report: Report): LoggedError | undefined =>
+  factsOf(report, 'logged').findLast((fact) => fact.service === service && fact.trace)?.trace
+
 export interface Wait {
-  link: string
-  period: LinkPeriod
   /** for one request: all attempts that were given up, or else the longest call */
   ms: number
   clause: Message
@@ -85,5 +105,30 @@ export interface Wait {
 export function waitOn(link: string, report: Report): Wait | null {
   const period = linkDuring(report, link)
   const clause = period && waitClause(linkIn(report, link)!, period)
-  return period && clause ? { link, period, clause, ms: waitMsOf(period) } : null
+  return period && clause ? { clause, ms: waitMsOf(period) } : null
+}
+
+/** Returns the service that gets a request; undefined = the system has only one. */
+export const entryOf = (request: string, { plan }: Basis): string | undefined =>
+  plan.workload.requests.find(({ name }) => name === request)?.to ?? undefined
+
+/** Returns the links of a request's calls in their order; null = no single request has shown them. */
+export const callOrder = (request: string | undefined, { timeouts }: Basis): string[] | null =>
+  timeouts?.requests.find(({ name }) => name === request)?.calls.map(({ link }) => link) ?? null
+
+/** Whether a request may use a link. One that no request was seen to use may serve any, as a feed does. */
+export function usesLink(request: string | undefined, link: string, basis: Basis): boolean {
+  const isUsed = basis.timeouts?.requests.some(({ calls }) => calls.some((call) => call.link === link))
+  return !isUsed || (callOrder(request, basis)?.includes(link) ?? true)
+}
+
+/** Whether a request may be sent to a service, or cause calls to it. */
+export const usesService = (request: string, service: string, { plan, timeouts }: Basis): boolean =>
+  canReach(request, service, plan) && !(timeouts && isBystander(timeouts, request, service))
+
+/** Whether single requests got good answers while the calls on a link failed. @param request absent = all that use it */
+export function getsByWithout(link: string, { timeouts }: Basis, request?: string): boolean {
+  const uses = (timeouts?.uses ?? []).filter((use) => use.link === link && use.request === (request ?? use.request))
+  const isGood = ({ after: { reset }, is_late }: LinkUse): boolean => !is_late && reset !== undefined && hasGotBy(reset)
+  return uses.length > 0 && uses.every(isGood)
 }

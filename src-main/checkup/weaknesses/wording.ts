@@ -7,7 +7,16 @@ import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedFault } from '../judged'
 import { noticedFor } from '../sentences'
 import type { Case } from './cause'
-import { aftermathIn, badRequestShare, endingOf, factsOf, MOST, stillFailing, affectedRequests } from './evidence'
+import {
+  aftermathIn,
+  badRequestShare,
+  endingOf,
+  factsOf,
+  MOST,
+  stillFailing,
+  affectedRequests,
+  traceOf,
+} from './evidence'
 
 const say = message.weaknesses.seen
 
@@ -34,9 +43,13 @@ export function sufferingOf(symptoms: readonly ExpectationResult[], { report, ba
 }
 
 /** Says how requests fared after the fault had ended. */
-export function describeAftermath(symptoms: readonly ExpectationResult[], { report, basis }: Case): Message[] {
+export function describeAftermath(
+  symptoms: readonly ExpectationResult[],
+  { report, basis }: Case,
+  victims = stillFailing(report),
+): Message[] {
   const after = aftermathIn(report)
-  const alike = Map.groupBy(stillFailing(report), ({ error }) => error!.error)
+  const alike = Map.groupBy(victims, ({ error }) => error!.error)
   if (after === undefined || alike.size === 0) return [noticedFor(symptoms, report, basis)]
   const isOver = judgedFault(report)!.restored_ms !== null
   return [...alike.values()].slice(0, ERRORS_MAX).map((same) => {
@@ -48,10 +61,10 @@ export function describeAftermath(symptoms: readonly ExpectationResult[], { repo
 
 const LINE_CHARS_MAX = 160
 
-/** Quotes the most telling log line of a service that is new since the baseline, if there is one. */
+/** Quotes the most telling log line of a service that is new since the baseline. A stack trace has its own field. */
 export function newLineOf(service: string, report: Report): Message[] {
   const text = factsOf(report, 'logged').find((fact) => fact.service === service)?.text
-  if (text === undefined) return []
+  if (text === undefined || traceOf(service, report)) return []
   return [say.logged(service, text.length > LINE_CHARS_MAX ? `${text.slice(0, LINE_CHARS_MAX)}…` : text)]
 }
 

@@ -9,6 +9,8 @@ import { patternOf, type ProcessLine, readsAsTrouble } from '@shared/run/records
 import { type Interval, lengthMs } from '../intervals'
 import { errorOf, isFailed } from '../requests'
 import { requestsByService, type ServicesContext } from './context'
+import { endsIn } from './exits'
+import { lastOf, newTraces } from './logged-traces'
 
 interface Answer {
   atMs: number
@@ -81,11 +83,15 @@ function commonest(
 
 /** A line that reports no trouble is notable only if it is repeated this often. */
 const REPEATS_MIN = 5
+/** What a process has written before its exit may be read this much later. */
+const LAST_WORDS_MS = 100
 /** The line of a stack trace that names the error. */
 const NAMES_ERROR = /(?:error|exception|fatal|panic)\w*:/i
 
-/** Chooses for each service the commonest new line that reports trouble, or else the commonest new line. */
-export function loggedErrors({ plan, logs, timeline, windows }: ServicesContext): ServiceFact[] {
+/** Chooses for each service the commonest new line that reports trouble, or else the commonest new line, and its last trace. */
+export function loggedErrors({ plan, run, logs, timeline, windows }: ServicesContext): ServiceFact[] {
+  const traces = newTraces(plan, logs.lines, [{ fromMs: -Infinity, toMs: windows[0]!.fromMs }])
+  const deaths = endsIn(run).filter((end) => end.kind === 'node-exited' && !end.expected)
   return windows.flatMap((window) => {
     const lines = newLinesIn(window, logs.lines, timeline)
     return plan.cluster.services.flatMap(({ name, nodes }): ServiceFact[] => {
@@ -93,12 +99,15 @@ export function loggedErrors({ plan, logs, timeline, windows }: ServicesContext)
       const [best] = [...Map.groupBy(own, ({ text }) => patternOf(text)).values()]
         .filter((alike) => readsAsTrouble(alike[0]!) || alike.length >= REPEATS_MIN)
         .sort((a, b) => byFirstLine(readsAsTrouble, a, b) || b.length - a.length || byFirstLine(namesError, a, b))
+      const death = deaths.find(({ node, atMs }) => nodes.includes(node) && isIn(window, atMs))
+      const untilMs = (death?.atMs ?? Infinity) + LAST_WORDS_MS
+      const logged = traces.filter(({ service, atMs }) => service === name && isIn(window, atMs) && atMs <= untilMs)
       if (best === undefined) return []
+      const trace = lastOf(logged)
       const isCut = logs.lines.length < logs.recorded || logs.thinned.some((process) => nodes.includes(process))
       const { atMs, text } = best[0]!
-      return [
-        { service: name, kind: 'logged', at_ms: atMs, text, count: best.length, ...(isCut && { at_least: true }) },
-      ]
+      const line = { at_ms: atMs, text, count: best.length, ...(isCut && { at_least: true as const }) }
+      return [{ service: name, kind: 'logged', ...line, ...(trace && { trace }) }]
     })
   })
 }

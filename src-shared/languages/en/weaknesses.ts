@@ -64,12 +64,11 @@ export const weaknesses = {
     innerTimeout: (caller: string, called: string) => `${caller} waits longer for ${called} than its own callers wait`,
     retryStorm: (caller: string, called: string) => `Retries multiply the calls from ${caller} to ${called}`,
     spreads: (service: string, names: string[]) => `A failure of ${service} spreads to ${few(names)}`,
-    crowdsOut: (service: string, names: string[]) => `Requests that wait for ${service} crowd out ${few(names)}`,
-    noTimeout: (caller: string, called: string) => `${caller} waits for ${called} without a timeout`,
+    holdsPool: (caller: string, called: string, names: string[]) =>
+      `Calls from ${caller} that wait for ${called} crowd out ${few(names)}`,
     longTimeout: (caller: string, called: string, ms: number) =>
       `${caller} waits ${duration(ms)} for ${called}, which is too long for users`,
     longRetries: (caller: string, called: string) => `${caller} retries ${called} for longer than users wait`,
-    waitsLong: (caller: string, called: string) => `${caller} waits too long for ${called}`,
     waitsFor: (service: string, isHang: boolean) => `Requests ${isHang ? 'hang' : 'are late'} when ${service} fails`,
     fallbackGap: (names: string[], service: string) =>
       `${few(names)} can do without ${service}, but not in every fault`,
@@ -117,19 +116,14 @@ export const weaknesses = {
     keptWaiting: (caller: string, called: string, calls: number) =>
       `${caller} went on waiting for ${plural(calls, 'earlier call')} to ${called}, and made no new one`,
     keptOpen: (caller: string, called: string) => `${caller} closed none of its dead connections to ${called}`,
+    keptChannel: (caller: string, called: string) =>
+      `${caller} kept its dead connection to ${called}, and opened no new one`,
     stillAborted: (link: string, count: number, code: string) =>
       `${plural(count, 'statement')} on ${link} still got the error ${code}, which means that their transaction had failed`,
     stillBusy: (link: string, factor: number) =>
       `${link} still carried ${factor} times as many calls as usual, and most of them failed or were given up`,
-    retriesAbove: (link: string, factor: number) =>
-      `Retries above it contribute: ${link} carried about ${factor} times as many.`,
-    notWhenSilent: (names: string[], service: string) =>
-      `When ${service} gave no answer at all, ${few(names)} did not hang.`,
-    connectsUnseen: (service: string) => `Attempts to connect to ${service} hung too; the lab can’t see for how long.`,
     onlyCallers: (names: string[], service: string) =>
       `Without a fault, only ${few(names)} requests were seen to call ${service}.`,
-    gotBy: (names: string[], experiment: string) =>
-      `In another experiment (${inside(experiment)}), ${few(names)} got right answers.`,
     undeclared: (request: string, service: string) => `promises.needs doesn’t list ${service} for ${request}.`,
     elected: (ms: number) => `A new leader was elected after ${duration(ms)}.`,
     notElected: (ms: number) => `No new leader was seen in the ${duration(ms)} of the fault.`,

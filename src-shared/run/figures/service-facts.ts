@@ -1,4 +1,5 @@
 /** What each service did after a fault began, as the records show it. Times are in ms since load start. */
+import type { LoggedError } from '../../logged-error'
 
 /** The start of a service before the load began. */
 export interface FirstStart {
@@ -114,4 +115,6 @@ interface Logged {
   /** lines of this pattern; a lower bound if `at_least` is set, because some lines were not recorded */
   count: number
   at_least?: true
+  /** the last new stack trace, before any exit of the service; absent = it logged none */
+  trace?: LoggedError
 }

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import { CAUSES, type CauseKind } from '@shared/vocabulary/checkup'
 import { judgeCheckupRecord } from '../../records/judged'
 import { listRecords, readRecordFile } from '../../records/records'
+import { inOtherOrders } from './shop-runs'
 
 /** The kinds without a record, each with the test in this folder that expects it from invented runs. */
 const TESTED_ELSEWHERE: Partial<Record<CauseKind, string>> = {
@@ -16,21 +17,24 @@ const TESTED_ELSEWHERE: Partial<Record<CauseKind, string>> = {
   'never-calls-again': 'weaknesses',
   blocked: 'weaknesses',
   'lasting-overload': 'weaknesses',
-  'retry-storm': 'accepted',
-  spreads: 'weaknesses',
-  'crowds-out': 'weaknesses',
-  'head-only-timeout': 'weaknesses',
-  'long-wait': 'weaknesses',
-  'fallback-gap': 'weaknesses',
-  'hard-dependency': 'logins',
-  'new-dependency': 'weaknesses',
+  'retry-storm': 'facts',
+  spreads: 'causes',
+  'crowds-out': 'causes',
+  'head-only-timeout': 'facts',
+  'long-wait': 'facts',
+  'fallback-gap': 'facts',
+  'hard-dependency': 'facts',
+  'new-dependency': 'facts',
 }
 
 const records = listRecords('weaknesses').map((name) => ({ name, ids: readRecordFile(name).weaknesses! }))
 
-it.each(records)('$name names exactly its weaknesses', ({ name, ids }) => {
-  const { checkup } = judgeCheckupRecord(name)
-  expect(checkup.weaknesses!.map(({ id }) => id).toSorted()).toEqual(ids.toSorted())
+it.each(records)('$name names exactly its weaknesses, in any order of the detectors', ({ name, ids }) => {
+  const { checkup, conclude } = judgeCheckupRecord(name)
+  const weaknesses = checkup.weaknesses!
+  expect(weaknesses.map(({ id }) => id).toSorted()).toEqual(ids.toSorted())
+  for (const other of inOtherOrders(conclude)) expect(other.weaknesses).toEqual(weaknesses)
+  expect(weaknesses.filter(({ retest, link, service }) => !retest || (checkup.graph && !link && !service))).toEqual([])
 })
 
 it('the control has survived all its experiments', () => {

@@ -207,6 +207,20 @@ describe('an error', () => {
     ])
     expect(said({ logs: logs.slice(0, 32) })).toEqual([])
   })
+
+  it('in the log has the last stack trace before an exit, unless that was logged without a fault too', () => {
+    const trace = (ms: number, error: string, at: number) =>
+      [`Error: ${error}`, `    at charge (/app/pay.js:${at}:3)`].map((text) => line(ms, text))
+    const traceIn = (logs: LogRecord[], events: RunEvent[] = []) =>
+      judgeShop({ logs, events })
+        .report.service_facts!.flatMap(({ facts }) => facts)
+        .flatMap((fact) => (fact.kind === 'logged' && fact.trace) || [])
+    const logs = [trace(-900, 'no license', 5), trace(18_000, 'reset', 7), trace(19_000, 'closed', 9)].flat()
+    expect(traceIn([...logs, ...trace(20_000, 'no license', 5)])).toEqual([
+      { service: 'payments', error: 'Error: closed', place: 'app/pay.js:9' },
+    ])
+    expect(traceIn(logs, [exit(18_010, 'payments', { expected: false })])).toMatchObject([{ error: 'Error: reset' }])
+  })
 })
 
 describe('the result of services', () => {

@@ -1,132 +1,132 @@
-/** The causes for which a request fails along with a service that the description doesn't say it needs. */
+/** The weaknesses in which a request suffers from a fault on calls that it doesn't make. */
 import { message } from '@shared/languages/message'
-import type { ExpectationResult } from '@shared/run/report'
-import { promisesOf } from '../../base-plan'
-import { type Experiment, missingIn } from '../../experiments/experiment'
+import type { Message } from '@shared/languages/text'
+import { linkNames } from '@shared/plan/topology/services'
+import { waitMsOf } from '@shared/result/facts/blame'
+import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
+import { linkDuring } from '../../experiments/earlier'
+import { placeIn } from '../../experiments/experiment'
+import { isBystander, usersOfLink } from '../../facts/uses'
 import { duringFault } from '../../judged'
-import { type Case, type WeaknessRule, type Explanation, failures, hangs } from '../cause'
-import { badRequestShare, endingOf, symptomNames, affectedRequests } from '../evidence'
+import { linksTowards } from '../../paths'
+import { type AimedFault, calleesOf, distinct, only } from '../broken'
+import { type Case, hangs, onEachLink, onEachService, type Symptom } from '../cause'
+import { badRequestShare, callOrder, factsOf, stillFailing, symptomNames, usesService } from '../evidence'
 import { situationOf, sufferingOf } from '../wording'
+import { failuresWithoutDeath } from './exits'
+import { isAnyBlamed } from './link-damage'
 
 const { title, seen: say } = message.weaknesses
 
-/** Whether a request has failed in an experiment in which calls to the service fail at once, so that none piles up. */
-const failsWithoutWaits = (request: string, service: string, { observed }: Case): boolean =>
-  observed
-    .of(request, service)
-    .some(({ experiment: { kind }, outcome }) => outcome === 'fails' && (kind === 'down' || kind === 'failing'))
+const makesCallsWait = ({ keys: { fault, mode } }: AimedFault): boolean =>
+  ['latency', 'stalled-answer', 'dead-connections', 'pause'].includes(fault) || mode === 'drop' || mode === 'stall'
 
-/** These experiments judge only the requests that don't use the service. */
-const judgesBystanders = ({ kind }: Experiment): boolean => kind === 'just-in-time' || kind === 'too-late'
-
-function ofBystanders(
-  one: Case,
-  isMeant: (request: string, service: string) => boolean,
-  titleOf: typeof title.spreads,
-): Explanation[] {
-  const { experiment, observed } = one
-  const service = missingIn(experiment)
-  if (service === null) return []
-  const symptoms = [...failures(one), ...hangs(one)].filter(
-    ({ op }) =>
-      op !== undefined && (judgesBystanders(experiment) || observed.isBystander(op, service)) && isMeant(op, service),
+/** Returns the broken links on which calls wait. If users hang, their callers retry what fails at once. */
+const waitingLinks = (one: Case): string[] =>
+  one.broken.away.filter(
+    (link) => hangs(one).length > 0 || one.broken.faults.some((it) => it.links.includes(link) && makesCallsWait(it)),
   )
-  const [names, callers] = [symptomNames(symptoms), observed.callersOf(service)]
-  const isCleared = callers !== null && !names.some((name) => callers.includes(name))
-  const seen = [
-    situationOf(one),
-    ...sufferingOf(symptoms, one),
-    ...(isCleared ? [say.onlyCallers(callers, service)] : []),
-  ]
-  return [{ place: service, symptoms, title: titleOf(service, names), seen, weight: names.length }]
+
+/** Returns the symptoms of the requests that single requests have shown to need nothing that is broken. */
+function ofBystanders(one: Case): Symptom[] {
+  const { broken, basis, report } = one
+  const { timeouts } = basis
+  if (timeouts === null || broken.isOverload || broken.away.length === 0) return []
+  const hit = broken.faults.flatMap(({ services }) => services)
+  const stuck = isAnyBlamed(one) ? stillFailing(report).map(({ name }) => name) : []
+  const isSpared = (request: string): boolean =>
+    callOrder(request, basis)?.every((link) => !broken.links.includes(link)) === true &&
+    hit.every((service) => isBystander(timeouts, request, service)) &&
+    !stuck.includes(request)
+  return [...failuresWithoutDeath(one), ...hangs(one)].filter(({ op }) => op !== undefined && isSpared(op))
 }
 
-/** A request that doesn't call the service fails with it. A health check that includes dependencies does this. */
-export const spreads: WeaknessRule = {
-  kind: 'spreads',
-  explain: (one) => ofBystanders(one, (request, service) => failsWithoutWaits(request, service, one), title.spreads),
+function seenOf(symptoms: Symptom[], links: string[], one: Case): Message[] {
+  const users = distinct(links.flatMap((link) => usersOfLink(one.basis.timeouts!, link)))
+  const callers = users.length > 0 ? [say.onlyCallers(users, message.grammar.or(calleesOf(links)))] : []
+  return [situationOf(one), ...sufferingOf(symptoms, one), ...callers]
 }
+
+/** Calls to a service fail at once, and other requests fail with them. A health check that includes dependencies does this. */
+export const spreads = onEachService('spreads', (service, one) => {
+  const links = one.broken.away
+  const causes = calleesOf(links)
+  if (causes[0] !== service || waitingLinks(one).length > 0) return null
+  const symptoms = ofBystanders(one)
+  const names = symptomNames(symptoms)
+  if (names.length === 0) return null
+  const shared = links.filter((link) => names.some((name) => usesService(name, endsOf(link)[0], one.basis)))
+  return {
+    ...{ place: only(causes) ?? placeIn(one.experiment), otherPlaces: causes, symptoms, suspects: links },
+    ...{ link: only(shared), service: only(distinct(shared.map((link) => endsOf(link)[0]))) },
+    ...{ title: title.spreads(message.grammar.or(causes), names), seen: seenOf(symptoms, links, one) },
+    weight: names.length,
+  }
+})
 
 /** On a computer that stalls, fewer requests than this are late whatever they call. */
 const BAD_SHARE_MIN = 0.2
+/** A shorter wait on a link leaves no record. */
+const SEEN_MS = 1_000
 
-const isOftenBad = (request: string, { report }: Case): boolean =>
-  duringFault(report).some((impact) => impact.name === request && badRequestShare(impact) >= BAD_SHARE_MIN)
-
-/** Such a request suffers while calls to the service wait. Workers or connections that all requests share do this. */
-export const crowdsOut: WeaknessRule = {
-  kind: 'crowds-out',
-  explain(one) {
-    const { experiment } = one
-    const areCallsWaiting =
-      ['silent', 'slow', 'stalled'].includes(experiment.kind) || judgesBystanders(experiment) || hangs(one).length > 0
-    return areCallsWaiting ? ofBystanders(one, (request) => isOftenBad(request, one), title.crowdsOut) : []
-  },
+/** Returns the link whose waiting calls hold what a request needs; undefined = the run doesn't tell. */
+function holderFor({ name, response_ms: times }: RequestImpact, one: Case): string | undefined {
+  const { basis, report } = one
+  const waiting = waitingLinks(one)
+  const isShared = (link: string): boolean => usesService(name, endsOf(link)[0], basis)
+  const direct = waiting.filter(isShared)
+  const above = distinct(waiting.flatMap((link) => linksTowards(endsOf(link)[0], basis.plan)))
+  const hasWaited = (link: string): boolean => {
+    const period = linkDuring(report, link)
+    return period !== undefined && (waitMsOf(period) > 0 || Boolean(period.failed))
+  }
+  // If its own calls wait, it is held up further down, as by a row that stays locked during the broken call.
+  const isHeldAbove =
+    (times.max ?? 0) >= SEEN_MS && !callOrder(name, basis)!.some((link) => !above.includes(link) && hasWaited(link))
+  if (direct.length > 0) return fullest(direct, one)
+  const shared = isHeldAbove ? above.filter(isShared) : []
+  return fullest(shared.length > 0 ? shared.filter((link) => endsOf(link)[0] === endsOf(shared[0]!)[0]) : waiting, one)
 }
 
-/** Returns the symptoms of requests that failed, and whose dependence on the broken service is this one. */
-function failedAs(dependence: 'needed' | 'needless', service: string, one: Case): ExpectationResult[] {
-  return failures(one).filter(({ op }) => op !== undefined && one.observed.dependence(op, service) === dependence)
+/** Returns the only link, or the one with the most calls open at once. */
+function fullest(links: string[], { report }: Case): string | undefined {
+  const piles = factsOf(report, 'piled-up').filter(({ what }) => what === 'calls')
+  const piled = piles.sort((a, b) => b.peak - a.peak).map(({ service, called }) => `${service}->${called}`)
+  return only(links) ?? piled.find((link) => links.includes(link))
 }
 
-/** A request gets by without the service in one kind of fault, but fails in another. */
-export const fallbackGap: WeaknessRule = {
-  kind: 'fallback-gap',
-  explain(one) {
-    const { experiment, observed, report } = one
-    const service = missingIn(experiment)
-    if (service === null) return []
-    const symptoms = failures(one).filter(({ op }) => {
-      const [impact] = duringFault(report).filter(({ name }) => name === op)
-      const hasErrors = impact !== undefined && endingOf(impact) === 'error' && isOftenBad(op!, one)
-      return (
-        hasErrors && observed.dependence(op!, service) !== 'needed' && observed.survived(op!, service) !== undefined
-      )
-    })
-    const names = symptomNames(symptoms)
-    if (names.length === 0) return []
-    const other = observed.survived(names[0]!, service)!
-    const same = names.filter((name) => observed.survived(name, service) === other)
-    const seen = [situationOf(one), ...sufferingOf(symptoms, one), say.gotBy(same, other.name)]
-    // A slow answer and none at all end in the same timeout.
-    const place = experiment.kind === 'slow' ? `${service}-silent` : experiment.id
-    return [{ place, symptoms, title: title.fallbackGap(names, service), seen }]
-  },
-}
-
-const hasDeclaredNeeds = ({ basis }: Case): boolean => Object.keys(promisesOf(basis.description).needs).length > 0
-
-function ofNeed(symptoms: ExpectationResult[], one: Case): Pick<Explanation, 'symptoms' | 'seen' | 'weight'> {
-  const hasErrors = affectedRequests(symptoms, one.report).every((impact) => endingOf(impact) === 'error')
-  const weight = Number(hasErrors) * symptomNames(symptoms).length
-  return { symptoms, seen: [situationOf(one), ...sufferingOf(symptoms, one)], weight }
-}
-
-/** Requests fail without the service, and the description declares no needs. */
-export const hardDependency: WeaknessRule = {
-  kind: 'hard-dependency',
-  explain(one) {
-    const service = missingIn(one.experiment)
-    if (service === null || hasDeclaredNeeds(one)) return []
-    const symptoms = failedAs('needed', service, one)
-    return [{ place: service, title: title.hardDependency(symptomNames(symptoms), service), ...ofNeed(symptoms, one) }]
-  },
-}
-
-/** The same against declared needs. Each request has its own id, so that accepting one doesn't accept the next. */
-export const newDependency: WeaknessRule = {
-  kind: 'new-dependency',
-  explain(one) {
-    const service = missingIn(one.experiment)
-    if (service === null || !hasDeclaredNeeds(one)) return []
-    return [...Map.groupBy(failedAs('needed', service, one), ({ op }) => op!)].map(([request, symptoms]) => {
-      const { seen, ...found } = ofNeed(symptoms, one)
-      return {
-        ...found,
-        place: `${request}->${service}`,
-        title: title.newDependency(request, service),
-        seen: [...seen, say.undeclared(request, service)],
-      }
-    })
-  },
-}
+/** Calls on a link wait, and hold the workers or connections that other requests need. */
+export const crowdsOut = onEachLink('crowds-out', (link, one) => {
+  const { basis, report, broken } = one
+  if (!broken.suspects.includes(link) || waitingLinks(one).length === 0) return null
+  const all = ofBystanders(one)
+  const starved = duringFault(report).filter(
+    (impact) => symptomNames(all).includes(impact.name) && badRequestShare(impact) >= BAD_SHARE_MIN,
+  )
+  const holders = starved.flatMap((impact) => holderFor(impact, one) ?? [])
+  // A service that has no worker left starves all its requests, also those that would have waited further down.
+  const blamedFor = (impact: RequestImpact): string | undefined => {
+    const own = holderFor(impact, one)
+    const above = own ? linksTowards(endsOf(own)[0], basis.plan) : []
+    return above.findLast((it) => holders.includes(it) && usesService(impact.name, endsOf(it)[0], basis)) ?? own
+  }
+  const names = starved.filter((impact) => blamedFor(impact) === link).map(({ name }) => name)
+  if (names.length === 0) return null
+  const symptoms = all.filter(({ op }) => names.includes(op!))
+  const [service, called] = endsOf(link)
+  const waiting = waitingLinks(one).filter(
+    (it) => it === link || linksTowards(endsOf(it)[0], basis.plan).includes(link),
+  )
+  const hasOneCaller = linkNames(basis.plan.cluster).every((it) => it === link || endsOf(it)[1] !== called)
+  return {
+    ...{ place: hasOneCaller ? called : link, otherPlaces: [called, ...calleesOf(waiting)], suspects: waiting },
+    ...{
+      link,
+      service,
+      symptoms,
+      title: title.holdsPool(service, called, names),
+      seen: seenOf(symptoms, waiting, one),
+    },
+    weight: names.length,
+  }
+})

@@ -1,178 +1,138 @@
-/** The causes that lie in the life of a process: it dies, doesn't start, stops badly, or has stopped working. */
+/** The weaknesses in which a process ends by itself: at its start, or when something else is broken. */
 import { message } from '@shared/languages/message'
-import type { Message } from '@shared/languages/text'
 import { endsOf } from '@shared/run/figures/impact'
-import type { ExpectationResult } from '@shared/run/report'
-import type { CauseKind } from '@shared/vocabulary/checkup'
+import type { Exit } from '@shared/run/figures/service-facts'
 import { placeIn } from '../../experiments/experiment'
-import { type CheckedMetric, checkOf, findingOf } from '../../experiments/metrics'
 import { judgedFault } from '../../judged'
-import { refusedAfterwards } from '../../sentences'
-import { type Case, type WeaknessRule, type Explanation, failures, unrecovered, withMetric } from '../cause'
-import { byLoss, factsOf, stillFailing } from '../evidence'
 import { canReach, isWorker } from '../../paths'
+import { calleesOf, only } from '../broken'
+import { type Case, type Explanation, failures, onEachService, type Symptom, unrecovered, withMetric } from '../cause'
+import { factsOf, getsByWithout, missingEffects, stillFailing, usesService } from '../evidence'
 import { describeAftermath, newLineOf, plainly, situationOf, sufferingOf } from '../wording'
 
 const { title, seen: say } = message.weaknesses
 
-/** Returns the processes that ended although the lab had not ended them. */
-const exitsIn = ({ report }: Case) => factsOf(report, 'exited').filter(({ by_lab }) => !by_lab)
+const exitsOf = (service: string, { report }: Case): Exit[] =>
+  factsOf(report, 'exited').filter((exit) => exit.service === service)
 
-/** Returns the checks that miss the effect of a request. While a worker does no jobs, they can't tell more. */
-const undone = (one: Case): ExpectationResult[] =>
-  withMetric(one, 'check').filter((check) => findingOf(check, one.report) !== 'done-twice')
+const from = (service: string, links: readonly string[]): string[] =>
+  links.filter((link) => endsOf(link)[0] === service)
 
-/** Whether a process can have taken the missing effects with it, because some were acknowledged before its exit. */
-export function precedesExit(lost: readonly ExpectationResult[], { report, experiment }: Case): boolean {
-  const exit = factsOf(report, 'exited').find(({ by_lab, service }) => by_lab && service === experiment.service)
-  const groups = lost.flatMap((check) => checkOf(check, report)?.around ?? [])
-  return exit !== undefined && (groups.length === 0 || groups.some(({ first_ms }) => first_ms < exit.at_ms))
+/** Returns how a service has ended by itself; null = it hasn't, or it was the only one that the faults broke. */
+function deathOf(service: string, one: Case): { kind: 'no-start' | 'no-restart' | 'died'; exit: Exit } | null {
+  const { startsWithout, links, services, isOverload } = one.broken
+  const exits = exitsOf(service, one)
+  const own = exits.filter(({ by_lab }) => !by_lab)
+  if (own.length === 0) return null
+  if (from(service, startsWithout).length > 0) return { kind: 'no-start', exit: own[0]! }
+  // A process that was ready again may have died of a fault on its dependency.
+  const isStart = ({ node, at_ms: atMs }: Exit, stop: Exit): boolean =>
+    stop.by_lab && stop.node === node && stop.at_ms < atMs && (stop.back_ms === null || !from(service, links).length)
+  const again = own.find((exit) => exit.back_ms === null && exits.some((stop) => isStart(exit, stop)))
+  if (again) return { kind: 'no-restart', exit: again }
+  return only(services) === service && !isOverload ? null : { kind: 'died', exit: own[0]! }
 }
 
+const deathsIn = (one: Case): Exit[] =>
+  one.basis.plan.cluster.services.flatMap(({ name }) => deathOf(name, one)?.exit ?? [])
+
+const staysDown = ({ service }: Exit, one: Case): boolean =>
+  exitsOf(service, one).some(({ by_lab, back_ms }) => !by_lab && back_ms === null)
+
+/** Returns the services that have ended by themselves, and have stayed down. */
+export const deadServices = (one: Case): string[] =>
+  deathsIn(one).flatMap((exit) => (staysDown(exit, one) ? exit.service : []))
+
+const mayMeet = ({ op }: Symptom, { service }: Exit, { basis }: Case): boolean =>
+  op === undefined || canReach(op, service, basis.plan)
+
+/** Returns the failures of the requests that can't have met a process which has ended by itself. */
+export const failuresWithoutDeath = (one: Case): Symptom[] =>
+  failures(one).filter((symptom) => !deathsIn(one).some((exit) => mayMeet(symptom, exit, one)))
+
+/** Whether a worker is idle, or a feed has stopped, on a link at which a service has stayed down. */
+export const touches = ({ places = [] }: Symptom, service: string): boolean =>
+  places.some((link) => endsOf(link).includes(service))
+
 /** Explains all that can follow from a process which has ended. */
-function ofExit(one: Case, exit: ReturnType<typeof exitsIn>[number]): Omit<Explanation, 'place' | 'title'> {
-  const { service, node, code, signal, at_ms: atMs, back_ms: backMs } = exit
-  const failed = failures(one).filter(({ op }) => op === undefined || canReach(op, service, one.basis.plan))
-  const lasting = backMs === null && !isWorker(service, one.basis.plan) ? unrecovered(one) : []
-  const idle = backMs === null && isWorker(service, one.basis.plan) ? withMetric(one, 'workers.resumed') : []
-  const isOwn = (link: string): boolean => backMs === null && endsOf(link).includes(service)
-  const feeds = withMetric(one, 'feeds.resumed').filter(({ places = [] }) => places.every(isOwn))
-  const jobs = idle.length > 0 ? undone(one) : []
-  const afterMs = Math.round(Math.max(0, atMs - (judgedFault(one.report)?.requested_ms ?? 0)))
+function ofExit(exit: Exit, one: Case): Pick<Explanation, 'symptoms' | 'seen' | 'service' | 'victims'> {
+  const { service, node, code, signal, at_ms: atMs } = exit
+  const { report, basis } = one
+  const isDown = staysDown(exit, one)
+  const exits = withMetric(one, 'exits', 'exits.final').filter((it) => (it.service ?? service) === service)
+  const failed = failures(one).filter((symptom) => mayMeet(symptom, exit, one))
+  const lasting = isDown && !isWorker(service, basis.plan) ? unrecovered(one) : []
+  const idle = isDown ? withMetric(one, 'workers.resumed', 'feeds.resumed').filter((it) => touches(it, service)) : []
+  const jobs = idle.some(({ metric }) => metric === 'workers.resumed') ? missingEffects(one) : []
+  const users = lasting.length > 0 ? stillFailing(report).filter(({ name }) => usesService(name, service, basis)) : []
+  const victims = users.length > 0 ? users : undefined
+  const afterMs = Math.round(Math.max(0, atMs - (judgedFault(report)?.requested_ms ?? 0)))
   const ended = exit.out_of_memory ? say.outOfMemory(node, afterMs) : say.exited(node, afterMs, code, signal)
   return {
-    symptoms: [...withMetric(one, 'exits', 'exits.final'), ...lasting, ...failed, ...idle, ...feeds, ...jobs],
+    symptoms: [...exits, ...lasting, ...failed, ...idle, ...jobs],
     seen: [
       situationOf(one),
       exit.port_closed ? say.closedPort(node, afterMs) : ended,
-      ...newLineOf(service, one.report),
-      ...(lasting.length > 0 ? describeAftermath(lasting, one) : sufferingOf([...failed, ...jobs], one)),
+      ...newLineOf(service, report),
+      ...(lasting.length > 0 ? describeAftermath(lasting, one, victims) : sufferingOf([...failed, ...jobs], one)),
     ],
     service,
+    ...(victims && { victims }),
   }
 }
 
 /** A service exits, or is not ready, when it starts while a dependency is down. */
-export const noStart: WeaknessRule = {
-  kind: 'no-start',
-  explain(one) {
-    const { kind, link, service } = one.experiment
-    if (kind !== 'start-without') return []
-    const slow = withMetric(one, 'startup.time')
-    const exit = exitsIn(one).find((fact) => fact.service === service)
-    const found = exit ? ofExit(one, exit) : { symptoms: [], seen: plainly(slow, one), service: service! }
-    const symptoms = [...found.symptoms, ...slow]
-    return [{ ...found, symptoms, place: link!, link, title: title.noStart(...endsOf(link!)) }]
-  },
+export const noStart = onEachService('no-start', (service, one) => {
+  const links = from(service, one.broken.startsWithout)
+  if (links.length === 0) return null
+  const slow = withMetric(one, 'startup.time').filter((it) => (it.service ?? service) === service)
+  const exit = deathOf(service, one)?.exit
+  const found = exit ? ofExit(exit, one) : { symptoms: [], seen: plainly(slow, one), service }
+  const link = only(links)
+  return {
+    ...found,
+    symptoms: [...found.symptoms, ...slow],
+    ...{ place: link ?? `${service}->*`, otherPlaces: links, link, suspects: links },
+    title: title.noStart(service, message.grammar.and(calleesOf(links))),
+    isExpected: exit !== undefined && leavesItToSupervisor(exit, links, one),
+  }
+})
+
+/**
+ * To exit until a needed dependency is there is common practice, as long as the next start works. A process that exits
+ * twice was started again by its own restart policy, which has then given up.
+ */
+function leavesItToSupervisor(exit: Exit, links: string[], one: Case): boolean {
+  const { report, basis } = one
+  const exits = exitsOf(exit.service, one).filter(({ node, by_lab }) => node === exit.node && !by_lab)
+  const mayStartWithout =
+    report.expectations.some(({ metric }) => metric === 'startup.time') ||
+    links.every((link) => getsByWithout(link, basis))
+  const worksAgain = exit.back_ms !== null && unrecovered(one).length === 0
+  return worksAgain && exits.length === 1 && !exit.port_closed && !mayStartWithout
 }
 
 /** A process that the lab has ended exits again when it is started. */
-export const noRestart: WeaknessRule = {
-  kind: 'no-restart',
-  explain(one) {
-    const ended = factsOf(one.report, 'exited').filter(({ by_lab }) => by_lab)
-    return exitsIn(one)
-      .filter(
-        ({ node, at_ms, back_ms }) => back_ms === null && ended.some((it) => it.node === node && it.at_ms < at_ms),
-      )
-      .slice(0, 1)
-      .map((exit) => ({ ...ofExit(one, exit), place: exit.service, title: title.noRestart(exit.service) }))
-  },
-}
-
-/** A process ends by itself when another service is broken, or under load. */
-export const died: WeaknessRule = {
-  kind: 'died',
-  explain(one) {
-    const { service: broken } = one.experiment
-    const exits = exitsIn(one).filter(({ service }) => service !== broken)
-    return [...Map.groupBy(exits, ({ service }) => service)].map(([service, [exit]]) => ({
-      ...ofExit(one, exit!),
-      place: broken ? `${service}->${broken}` : `${service}@${placeIn(one.experiment)}`,
-      title: title.died(service, broken),
-    }))
-  },
-}
-
-/** After a restart, requests are refused with a status such as 404 or 401, which none was without a fault. */
-export const forgets: WeaknessRule = {
-  kind: 'forgets',
-  explain(one) {
-    const { report, basis, experiment } = one
-    const [lost = []] = byLoss(undone(one), report)
-    const refused = refusedAfterwards(report, basis)
-    const isOnlyCause = stillFailing(report).every(({ error }) => error?.status !== undefined && error.status < 500)
-    if (!precedesExit(lost, one) || refused.length === 0 || !isOnlyCause) return []
-    const service = experiment.service!
-    const seen = [...(lost.length > 0 ? plainly(lost.slice(0, 1), one) : [situationOf(one)]), ...refused]
-    const symptoms = [...lost, ...unrecovered(one)]
-    return [{ place: service, symptoms, title: title.forgets(service, lost.length > 0), seen, service }]
-  },
-}
-
-/** A worker that still runs no longer uses its links. */
-export const stuckWorker: WeaknessRule = {
-  kind: 'stuck-worker',
-  explain(one) {
-    const idle = withMetric(one, 'workers.resumed')
-    const all = idle.flatMap(({ places = [] }) => places)
-    return [...Map.groupBy(all, (name) => endsOf(name)[0])].map(([service, links]) => {
-      const broken = one.experiment.link ?? links.find((name) => endsOf(name)[1] === one.experiment.service)
-      const link = broken !== undefined && links.includes(broken) ? broken : links[0]!
-      const symptoms = [...idle.map((symptom) => ({ ...symptom, places: links })), ...undone(one)]
-      const seen = [...plainly(symptoms, one), ...newLineOf(service, one.report)]
-      const place = link === broken ? link : `${service}@${one.experiment.service ?? one.experiment.id}`
-      return { place, symptoms, title: title.stuckWorker(service, one.experiment.name), seen, link, service }
-    })
-  },
-}
-
-/** A feed has not resumed, although its subscriber still runs. */
-export const lostFeed: WeaknessRule = {
-  kind: 'lost-feed',
-  explain: (one) =>
-    withMetric(one, 'feeds.resumed').flatMap((symptom) =>
-      (symptom.places ?? []).map((link) => {
-        const [symptoms, [service, called]] = [[{ ...symptom, places: [link] }], endsOf(link)]
-        const seen = [...plainly(symptoms, one), ...newLineOf(service, one.report)]
-        return { place: link, symptoms, title: title.lostFeed(service, called), seen, link, service }
-      }),
-    ),
-}
-
-/** A check misses effects after a worker was killed or stopped. */
-export const lostJobs: WeaknessRule = {
-  kind: 'lost-jobs',
-  explain(one) {
-    const { kind, service } = one.experiment
-    const symptoms = undone(one)
-    const isOfStop =
-      kind === 'replica-dies' || kind === 'deployment' || (kind === 'start-without' && precedesExit(symptoms, one))
-    if (!isWorker(service, one.basis.plan) || !isOfStop) return []
-    return [
-      { place: service!, symptoms, title: title.lostJobs(service!), seen: plainly(symptoms, one), service: service! },
-    ]
-  },
-}
-
-/** @param metrics the first is the evidence, and the others follow from it */
-const inDeployment = (
-  kind: CauseKind,
-  titleOf: (service: string) => Message,
-  ...metrics: CheckedMetric[]
-): WeaknessRule => ({
-  kind,
-  explain(one) {
-    const { service } = one.experiment
-    if (service === null || withMetric(one, metrics[0]!).length === 0) return []
-    const symptoms = withMetric(one, ...metrics)
-    return [{ place: service, symptoms, title: titleOf(service), seen: plainly(symptoms, one), service }]
-  },
+export const noRestart = onEachService('no-restart', (service, one) => {
+  const death = deathOf(service, one)
+  if (death?.kind !== 'no-restart') return null
+  return { ...ofExit(death.exit, one), place: service, title: title.noRestart(service) }
 })
 
-export const DEPLOYMENT: WeaknessRule[] = [
-  inDeployment('ignores-stop', title.ignoresStop, 'shutdown.killed'),
-  inDeployment('no-drain', title.noDrain, 'shutdown.dropped', 'failures'),
-  inDeployment('ready-too-early', title.readyTooEarly, 'startup.errors', 'failures'),
-  inDeployment('drops-in-deployment', title.dropsInDeployment, 'failures'),
-]
+/** A process ends by itself when another service is broken, or under load. */
+export const died = onEachService('died', (service, one) => {
+  const death = deathOf(service, one)
+  if (death?.kind !== 'died') return null
+  const { links, suspects, services, isOverload } = one.broken
+  const direct = calleesOf(from(service, links))
+  const causes = isOverload ? [] : direct.length > 0 ? direct : services.filter((other) => other !== service)
+  const places = causes.map((cause) => `${service}->${cause}`)
+  return {
+    ...ofExit(death.exit, one),
+    place: only(places) ?? `${service}@${placeIn(one.experiment)}`,
+    otherPlaces: places,
+    title: title.died(service, causes.length > 0 ? message.grammar.or(causes) : null),
+    link: isOverload ? undefined : only(from(service, links)),
+    suspects: death.exit.out_of_memory ? [] : from(service, suspects),
+  }
+})

@@ -1,51 +1,19 @@
-/** The causes in their order. Each sees only the symptoms that those before it have left unexplained. */
-import type { WeaknessRule } from '../cause'
-import { crowdsOut, fallbackGap, hardDependency, newDependency, spreads } from './coupling'
-import { DEPLOYMENT, died, forgets, lostFeed, lostJobs, noRestart, noStart, stuckWorker } from './exits'
-import {
-  abortedTransaction,
-  blocked,
-  deadConnections,
-  lastingOverload,
-  neverCallsAgain,
-  neverConnects,
-  stampede,
-} from './lasting'
+/** The detectors. Their order means nothing: where two could claim a symptom, their own conditions exclude each other. */
+import type { Detector } from '../cause'
+import { crowdsOut, spreads } from './coupling'
+import { died, noRestart, noStart } from './exits'
+import { abortedTransaction, blocked, deadConnections, neverCallsAgain, neverConnects } from './lasting'
 import { badReplicaUsed, noFailover, slowFailover } from './nodes'
-import { reconnectStorm, retryAfterIgnored, retryStorm } from './retries'
-import { SYMPTOMS } from './symptoms'
-import { headOnlyTimeout, innerTimeout, longWait, unprotectedFallback } from './waits'
+import { lastingQueue, lastingRetries, reconnectStorm, stampede } from './overload'
+import { dropsInDeployment, forgets, ignoresStop, lostJobs, noDrain, readyTooEarly } from './stops'
+import { lostFeed, stuckWorker } from './workers'
 
-export const WEAKNESS_RULES: readonly WeaknessRule[] = [
-  noStart,
-  noRestart,
-  died,
-  forgets,
-  stuckWorker,
-  lostFeed,
-  lostJobs,
-  ...DEPLOYMENT,
-  abortedTransaction,
-  deadConnections,
-  neverConnects,
-  neverCallsAgain,
-  blocked,
-  stampede,
-  lastingOverload,
-  reconnectStorm,
-  retryAfterIgnored,
-  retryStorm,
-  spreads,
-  crowdsOut,
-  headOnlyTimeout,
-  unprotectedFallback,
-  longWait,
-  innerTimeout,
-  fallbackGap,
-  hardDependency,
-  newDependency,
-  badReplicaUsed,
-  slowFailover,
-  noFailover,
-  ...SYMPTOMS,
+export const DETECTORS: readonly Detector[] = [
+  ...[noStart, noRestart, died],
+  ...[forgets, lostJobs, ignoresStop, noDrain, readyTooEarly, dropsInDeployment],
+  ...[stuckWorker, lostFeed],
+  ...[abortedTransaction, deadConnections, neverConnects, neverCallsAgain, blocked],
+  ...[stampede, lastingRetries, lastingQueue, reconnectStorm],
+  ...[spreads, crowdsOut],
+  ...[badReplicaUsed, slowFailover, noFailover],
 ]

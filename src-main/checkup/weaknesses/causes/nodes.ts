@@ -1,11 +1,14 @@
-/** The causes for which requests fail although other nodes could serve them. */
+/** The weaknesses for which requests fail although other nodes could serve them. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { type Experiment, judgedKeys } from '../../experiments/experiment'
+import type { CauseKind } from '@shared/vocabulary/checkup'
+import { type Experiment, type ExperimentKind, judgedKeys } from '../../experiments/experiment'
 import { judgedFault } from '../../judged'
-import { type Case, type WeaknessRule, failures } from '../cause'
+import { only } from '../broken'
+import { type Case, type Detected, type Detector, onEachService } from '../cause'
 import { affectedRequests } from '../evidence'
 import { outcomesOf, plainly } from '../wording'
+import { failuresWithoutDeath } from './exits'
 
 const { title, seen: say } = message.weaknesses
 
@@ -24,58 +27,60 @@ function beganInFault({ report }: Case): boolean {
   return onsetMs !== null && onsetMs < (undoneMs ?? Infinity) - ENDING_MS
 }
 
-/** Says what users noticed, and which errors they got. */
-const seenByUsers = (one: Case): Message[] => [
-  ...plainly(failures(one), one),
-  ...outcomesOf(affectedRequests(failures(one), one.report)),
-]
-
 /** Returns the name of a role in a cluster, such as `cache-leader`; null = the fault hits no leader. */
 export const leaderOf = (experiment: Experiment): string | null =>
   experiment.demand.kind === 'failover' && judgedKeys(experiment)?.target.startsWith('leader')
     ? [experiment.service, 'leader'].filter(Boolean).join('-')
     : null
 
-const BAD_REPLICAS = { 'replica-dies': 'down', 'replica-frozen': 'frozen', 'replica-slow': 'slow' } as const
+const BAD_REPLICAS: Partial<Record<ExperimentKind, 'down' | 'frozen' | 'slow'>> = {
+  'replica-dies': 'down',
+  'replica-frozen': 'frozen',
+  'replica-slow': 'slow',
+}
+
+/** Makes a detector for a service of which one node is broken. `detect` returns what it has seen beside the failures. */
+const inFailover = (
+  kind: CauseKind,
+  detect: (service: string, one: Case) => { place: string; title: Message; more?: Message[] } | null,
+): Detector =>
+  onEachService(kind, (service, one): Detected => {
+    const symptoms = failuresWithoutDeath(one)
+    const isMeant = only(one.broken.services) === service && one.experiment.demand.kind === 'failover'
+    const found = isMeant && symptoms.length > 0 ? detect(service, one) : null
+    if (found === null) return null
+    const seen = [
+      ...plainly(symptoms, one),
+      ...outcomesOf(affectedRequests(symptoms, one.report)),
+      ...(found.more ?? []),
+    ]
+    return { place: found.place, title: found.title, symptoms, seen, service: service || undefined }
+  })
 
 /** Requests suffer for as long as one of several replicas is bad. Each way of being bad needs its own detection. */
-export const badReplicaUsed: WeaknessRule = {
-  kind: 'bad-replica-used',
-  explain(one) {
-    const { kind, demand, service } = one.experiment
-    const state = BAD_REPLICAS[kind as keyof typeof BAD_REPLICAS] as 'down' | 'frozen' | 'slow' | undefined
-    if (state === undefined || demand.kind !== 'failover' || !beganInFault(one) || wasOvercome(one)) return []
-    const place = `${service}-${state}`
-    return [{ place, symptoms: failures(one), title: title.badReplica(service!, state), seen: seenByUsers(one) }]
-  },
-}
+export const badReplicaUsed = inFailover('bad-replica-used', (service, one) => {
+  const state = BAD_REPLICAS[one.experiment.kind]
+  if (state === undefined || !beganInFault(one) || wasOvercome(one)) return null
+  return { place: `${service}-${state}`, title: title.badReplica(service, state) }
+})
 
 /** Service returns while a leader or a replica is still away, but later than promised. */
-export const slowFailover: WeaknessRule = {
-  kind: 'slow-failover',
-  explain(one) {
-    const { experiment, report } = one
-    const isReplica = experiment.kind in BAD_REPLICAS
-    const place = isReplica ? experiment.service : leaderOf(experiment)
-    if (place === null || experiment.demand.kind !== 'failover' || !wasOvercome(one)) return []
-    const { effective_ms: fromMs, elected_ms: electedMs = null, restored_ms: restoredMs } = judgedFault(report)!
-    if (!isReplica && (electedMs === null || electedMs > restoredMs!)) return []
-    const seen = [...seenByUsers(one), ...(electedMs === null ? [] : [say.elected(electedMs - fromMs!)])]
-    const service = experiment.service || undefined
-    return [{ place, symptoms: failures(one), title: title.slowFailover(service ?? null), seen, service }]
-  },
-}
+export const slowFailover = inFailover('slow-failover', (service, one) => {
+  const { experiment, report } = one
+  const isReplica = experiment.kind in BAD_REPLICAS
+  const place = isReplica ? service : leaderOf(experiment)
+  if (place === null || !wasOvercome(one)) return null
+  const { effective_ms: fromMs, elected_ms: electedMs = null, restored_ms: restoredMs } = judgedFault(report)!
+  if (!isReplica && (electedMs === null || electedMs > restoredMs!)) return null
+  const more = electedMs === null ? [] : [say.elected(electedMs - fromMs!)]
+  return { place, title: title.slowFailover(service || null), more }
+})
 
 /** No other node becomes the leader while requests fail. Each shape of a fault needs its own detection. */
-export const noFailover: WeaknessRule = {
-  kind: 'no-failover',
-  explain(one) {
-    const { experiment, report } = one
-    const { effective_ms: fromMs, undone_ms: toMs, elected_ms: electedMs } = judgedFault(report) ?? {}
-    if (leaderOf(experiment) === null || electedMs === undefined || !beganInFault(one) || wasOvercome(one)) return []
-    if (electedMs !== null && electedMs < toMs!) return []
-    const seen = [...seenByUsers(one), say.notElected(toMs! - fromMs!)]
-    const service = experiment.service || undefined
-    return [{ place: experiment.id, symptoms: failures(one), title: title.noFailover(experiment.name), seen, service }]
-  },
-}
+export const noFailover = inFailover('no-failover', (_, one) => {
+  const { experiment, report } = one
+  const { effective_ms: fromMs, undone_ms: toMs, elected_ms: electedMs } = judgedFault(report) ?? {}
+  if (leaderOf(experiment) === null || electedMs === undefined || !beganInFault(one) || wasOvercome(one)) return null
+  if (electedMs !== null && electedMs < toMs!) return null
+  return { place: experiment.id, title: title.noFailover(experiment.name), more: [say.notElected(toMs! - fromMs!)] }
+})
