@@ -5,6 +5,8 @@ import type { Text } from '../languages/text'
 import type { LoggedError } from '../logged-error'
 import type { FindingKind, Reliance, WeaknessKind } from '../vocabulary/checkup'
 
+export type { LoggedError }
+
 /** One thing to fix. Several rows can show it, and one row can show several. */
 export interface Weakness {
   /** its kind and its place, such as `long-wait:orders->payments`. It is the same in the next check-up */
