@@ -14,7 +14,7 @@ export function waitText({ ms, watched_ms: watchedMs }: Pick<Wait, 'ms' | 'watch
 
 /** Returns the longest wait for an answer on a link. Of several without a timeout, it is the one watched least, unless that was canceled. */
 export function linkWaitText({ timeout_ms: ms, calls }: LinkTimeouts): Message {
-  if (ms === undefined) return say.noWait[calls[0]!.no_wait!]
+  if (ms === undefined) return calls[0]?.no_wait ? say.noWait[calls[0].no_wait] : say.notMeasured
   const endless = calls.flatMap(({ waits: { answer } }) => (answer?.ms === null ? answer : []))
   const watched = endless.some(({ seen }) => seen !== 'canceled')
     ? endless.filter(({ seen }) => seen !== 'canceled')
