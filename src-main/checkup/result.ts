@@ -13,6 +13,7 @@ import { coverageOf } from './coverage'
 import { expectedChecks } from './experiments/expectations'
 import { type ExperimentKind, TIMEOUTS_ID } from './experiments/experiment'
 import { isOneAtATime } from './experiments/one-at-a-time'
+import { withHarmUnderLoad } from './facts/matrix'
 import { resultOfTimeouts } from './facts/timeouts-run'
 import type { Wanted } from './order'
 import { type Examined, notTried, type RowsProgress } from './progress'
@@ -76,7 +77,7 @@ export function resultOf(
     ...(unused.length > 0 && { unused_links: unused }),
     ...(graph && { graph }),
     ...diagnosis,
-    ...(measured?.matrix && { matrix: measured.matrix }),
+    ...(measured?.matrix && { matrix: withHarmUnderLoad(measured.matrix, judged.weaknesses) }),
     ...(measured?.needs && { likely_needs: measured.needs }),
     not_examined: [...single.flatMap((one) => one.notExamined), ...diagnosis.not_examined!],
     coverage: coverageOf(basis, state.rows),

@@ -1,5 +1,6 @@
 /** The facts about damage: a process that exits, a failure that outlasts its fault, and an answer that is wrong. */
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
+import { namedRequestsOf } from '@shared/descriptions/description'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { roughMs } from '@shared/result/words/waits'
@@ -146,6 +147,14 @@ export function findWrongAnswers(facts: Facts, link: string): Fact[] {
         requests: [request],
         link: own,
         fault: { link, kind },
+        isExpected: kind === 'garbled' && !checksContent(facts, request),
       }
     })
 }
+
+/** Few services validate what they only pass on. That is a flaw if the description says what an answer has to contain. */
+const checksContent = ({ basis: { description } }: Facts, request: string): boolean =>
+  description !== null &&
+  namedRequestsOf(description).some(
+    ({ name, has, lacks = [], contains }) => name === request && has.length + lacks.length + contains.length > 0,
+  )

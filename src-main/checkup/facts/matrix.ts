@@ -1,6 +1,6 @@
 /** How each request fares without each service: the matrix of a check-up, and what `promises.needs` may list. */
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
-import type { Matrix } from '@shared/checkup/weaknesses'
+import type { Matrix, Weakness } from '@shared/checkup/weaknesses'
 import { message } from '@shared/languages/message'
 import { linkNames } from '@shared/plan/topology/services'
 import type { BlindSpot } from '@shared/run/blind-spots'
@@ -12,6 +12,7 @@ import type { Dependence } from './needs'
 import { isBystander } from './uses'
 
 const OF_WAITS: readonly Fact['kind'][] = ['long-wait', 'head-only-timeout', 'unprotected-fallback']
+const HARMLESS: readonly Reliance[] = ['optional', 'unused', 'not-seen']
 
 /** Returns undefined if no request can depend on a service. */
 export function matrixOf(facts: Facts, dependences: readonly Dependence[], found: readonly Fact[]): Matrix | undefined {
@@ -34,7 +35,7 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
       one.request === request && calleeOf(one.link) === service ? one.kind : [],
     )
     if (own.some(({ finding, kind }) => kind === 'died' || finding === 'no-recovery')) return 'breaks'
-    if (own.some(({ kind }) => kind === 'wrong-answers')) return 'wrong-answers'
+    if (own.some(({ kind, isExpected }) => kind === 'wrong-answers' && !isExpected)) return 'wrong-answers'
     if (own.some(({ kind, isAnsweredInTime }) => OF_WAITS.includes(kind) && !isAnsweredInTime)) return 'hangs'
     if (kinds.includes('needed')) return 'needed'
     if (kinds.includes('needless') || own.some(({ undoesFallback }) => undoesFallback === request)) return 'needless'
@@ -48,6 +49,23 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
 
   const rows = requests.map(({ name }) => ({ name, cells: services.map((service) => cellOf(name, service)) }))
   return services.length === 0 ? undefined : { services, requests: rows }
+}
+
+/** Under load, a request can suffer from a service that it can do without. Marks these cells as needless failures. */
+export function withHarmUnderLoad({ services, requests }: Matrix, weaknesses: readonly Weakness[]): Matrix {
+  const suffers = (request: string, service: string): boolean =>
+    weaknesses.some(
+      ({ id, kind, confirmed, requests: names }) =>
+        (kind === 'spreads' || kind === 'crowds-out') &&
+        confirmed &&
+        names.includes(request) &&
+        id.split(/:|->/).at(-1) === service,
+    )
+  const rows = requests.map(({ name, cells }) => ({
+    name,
+    cells: cells.map((cell, at) => (HARMLESS.includes(cell) && suffers(name, services[at]!) ? 'needless' : cell)),
+  }))
+  return { services, requests: rows }
 }
 
 /** Returns the writes that were confirmed while a call failed that may store them, and whose effects no check looks for. */

@@ -89,12 +89,19 @@ function whyNeedless(facts: Facts, failures: Outcome[]): Reason | undefined {
   return inherited ?? REASONS.map((find) => find(facts, request, link)).find(Boolean)
 }
 
-/** The same call, or all calls together, have failed in another way, and the request got by. */
+/**
+ * The same call, or all calls together, have failed in another way, and the request got by. A write that gets by after an
+ * error or a silence, but not after a reset, may only have overlooked that its own write has failed.
+ */
 function survivesOtherFault(facts: Facts, failures: Outcome[]): Reason | undefined {
   const { request, link } = failures[0]!
-  const survival = outcomesOf(facts, request, link).find(
-    (one) => isSurvival(one) && failures.some(({ subject }) => !one.subject || one.subject === subject),
-  )
+  const showsFallback = ({ kind, subject }: Outcome): boolean => {
+    // The silence of a link is only that of some of its calls.
+    if (subject ? !failures.some((one) => one.subject === subject) : kind === 'silence') return false
+    const hit = subject ? [subject] : subjectsOn(facts, link)
+    return kind === 'reset' || isRead(facts, request) || hit.every(({ call }) => call.kind === 'read')
+  }
+  const survival = outcomesOf(facts, request, link).find((one) => isSurvival(one) && showsFallback(one))
   return survival && { sentence: tellOutcome(survival), link, isCertain: true }
 }
 
@@ -115,7 +122,7 @@ const REASONS: ((facts: Facts, request: string, link: string) => Reason | undefi
       facts.timeouts.uses?.some((use) => use.request === request && use.link === one && use.is_cached) ?? false
     const calls = usualCalls(facts, request).filter((one) => callerOf(one.link) === callerOf(link))
     const origin = calls.slice(calls.findIndex((one) => one.link === link) + 1).at(0)?.link
-    if (origin === undefined || !isCached(origin) || isCached(link)) return undefined
+    if (origin === undefined || !isCached(origin)) return undefined
     const sentence = say.needless.isCache(calleeOf(link), calleeOf(origin))
     return { sentence, link, isCertain: false, evidence: { links: [origin] } }
   },

@@ -3,6 +3,7 @@ import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import type { CheckupRow } from '@shared/checkup/checkup'
 import type { Matrix, NotExamined, Retest, Weakness } from '@shared/checkup/weaknesses'
 import { message } from '@shared/languages/message'
+import type { Message } from '@shared/languages/text'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Report } from '@shared/run/report'
 import type { Timeouts } from '@shared/timeouts/timeouts'
@@ -76,17 +77,8 @@ function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { wea
   const equal = alike.filter((one) => isExpected || !one.isExpected)
   const requests = unique([quoted, ...equal].flatMap((one) => one.requests))
   const finding = FINDINGS.find((one) => equal.some((fact) => fact.finding === one))!
-  const unnamed = requests.filter(
-    (name) =>
-      !quoted.seen.some((text) =>
-        String(text)
-          .split(/[\s,.]+/)
-          .includes(name),
-      ),
-  )
-  const tell = unnamed.length < requests.length ? message.checkupFacts.alsoRequests : message.checkupFacts.requests
-  const sentence = message.grammar.sentences([...quoted.seen, ...(unnamed.length > 0 ? [tell(unnamed)] : [])])
-  const otherIds = unique(alike.flatMap((one) => one.otherIds ?? [])).filter((one) => !ids.includes(one))
+  const sentence = sentenceOf(quoted, requests)
+  const otherIds = unique(alike.flatMap(otherIdsOf)).filter((one) => !ids.includes(one))
   const row = `${TIMEOUTS_ID}-${id.replaceAll('->', '-to-').replace(/[^\p{L}\d_-]+/gu, '-')}`
   const retest = retestOf(facts, equal)
   const underLoad = quoted.underLoad ?? experimentsFor(facts, fault)[0]!
@@ -112,6 +104,17 @@ function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { wea
     },
   }
 }
+
+/** Says what was seen, and names the requests that this leaves out. */
+function sentenceOf({ seen }: Fact, requests: readonly string[]): Message {
+  const words = seen.flatMap((text) => String(text).split(/[\s,.]+/))
+  const unnamed = requests.filter((name) => !words.includes(name))
+  const tell = unnamed.length < requests.length ? message.checkupFacts.alsoRequests : message.checkupFacts.requests
+  return message.grammar.sentences([...seen, ...(unnamed.length > 0 ? [tell(unnamed)] : [])])
+}
+
+const otherIdsOf = ({ otherIds = [], undoesFallback, fault }: Fact): string[] =>
+  undoesFallback ? [...otherIds, `fallback-gap:${calleeOf(fault.link)}-silent`] : otherIds
 
 /** The outer links decide whom a fact blames, so they are measured again too. */
 function retestOf(facts: Facts, alike: readonly Fact[]): Extract<Retest, { kind: 'timeouts' }> {

@@ -173,14 +173,10 @@ function waitsOfUsers(facts: Facts, subject: Subject): Outcome[] {
     const isOwnWait = kind === 'silence' || (kind !== 'throttled' && (reaction.attempts ?? 1) > 1)
     return user && isOwnWait && !reaction.exited ? { request: request!, link, kind, user, subject } : []
   })
-  const users = requestsOf(facts, subject)
+  // The silence of a link can't be told from that of its only call. It shows the other requests too.
+  const isOnlyCall = subject.link.calls.every((one) => one === subject.call || !one.waits.answer)
   const ofLink = outcomesOn(facts, link).filter((one) => !one.subject && one.kind === 'silence')
-  return [
-    ...own,
-    ...(subject.link.calls.filter(({ waits }) => waits.answer).length === 1
-      ? ofLink.filter((one) => users.includes(one.request))
-      : []),
-  ]
+  return isOnlyCall ? [...own, ...ofLink] : own
 }
 
 /** A request that can do without a service has to be answered as quickly as ever. Others may take as long as an error. */
@@ -201,7 +197,7 @@ function waitOn(facts: Facts, subject: Subject, ownTitle: Message): Omit<Fact, '
   return {
     kind: isOnlyFallback ? 'unprotected-fallback' : 'long-wait',
     place: link,
-    otherIds: [...kinds.map((kind) => `${kind}:${link}`), `long-wait:*->${called}`, `fallback-gap:${called}-silent`],
+    otherIds: [...kinds.map((kind) => `${kind}:${link}`), `long-wait:*->${called}`],
     finding: 'degraded',
     title: isOnlyFallback ? title.unprotectedFallback(...endsOf(link)) : ownTitle,
     requests: requestsOf(facts, subject),

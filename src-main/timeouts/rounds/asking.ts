@@ -66,11 +66,13 @@ export class Asking {
     }
   }
 
-  /** Questions that each need a round of their own wait half as long, and none waits beyond the budget. */
+  /** Questions that each need a round of their own wait less long, and none waits beyond the budget. */
   private shortened(chosen: readonly Pending[], isOneOfMany: boolean): Pending[] {
     const { bench } = this
-    const mostMs = Math.min(bench.leftMs, isOneOfMany ? bench.shortWaitMs : Infinity)
-    return chosen.map((one) => ({ ...one, patienceMs: Math.min(one.patienceMs, mostMs) }))
+    // A silence still has to outlast the common timeout of 5 s, or that would look like none.
+    const shareOf = ({ question }: Pending): number => (question.kind === 'silence' ? 1.5 : 1)
+    const mostMs = (one: Pending): number => (isOneOfMany ? shareOf(one) * bench.shortWaitMs : Infinity)
+    return chosen.map((one) => ({ ...one, patienceMs: Math.min(one.patienceMs, bench.leftMs, mostMs(one)) }))
   }
 
   private isWorthAsking({ question: { target }, isAlone, isOptional }: Pending): boolean {

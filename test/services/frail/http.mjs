@@ -29,9 +29,11 @@ export const call = (method, url, timeoutMs, { isHeadOnly = false, takesPart = f
       let text = ''
       response.setEncoding('utf8').on('data', (part) => (text += part))
       response.on('error', (error) => (takesPart ? resolve({}) : reject(error)))
-      response.on('end', () =>
-        response.statusCode === 200 ? resolve(JSON.parse(text)) : reject(failure(response.statusCode, text)),
-      )
+      response.on('end', () => {
+        if (response.statusCode !== 200) return reject(failure(response.statusCode, text))
+        const body = JSON.parse(text)
+        return 'error' in body ? reject(failure(502, text)) : resolve(body)
+      })
     })
     const giveUp = () => sent.destroy(Object.assign(failure(504, 'timed out'), { hasHead }))
     const timer = timeoutMs > 0 ? setTimeout(giveUp, timeoutMs) : undefined

@@ -137,14 +137,14 @@ export function describeSystem(
       ),
     ),
     speaks: measured.find(({ link }) => calleeOf(link) === name)?.protocol ?? 'http',
-    ...(workers.includes(name) && { worker: true, speaks: undefined }),
+    ...(workers.includes(name) && { port: 'none', speaks: undefined }),
   })
   const names = new Set(links.flatMap((link) => [callerOf(link), calleeOf(link)]))
   const file = join(newFolder(), 'system.yaml')
   const description = {
     ...{ system: 1, name: 'Drawn', services: Object.fromEntries([...names].map((name) => [name, serviceOf(name)])) },
     requests: Object.fromEntries(
-      sent.map(({ name, to }) => [name, { to, http: `${name.startsWith('post') ? 'POST' : 'GET'} /${name}` }]),
+      sent.map(({ name, to }) => [name, { to, http: `${name.startsWith('post') ? 'POST' : 'GET'} /${name}/\${uuid}` }]),
     ),
     ...described,
   }

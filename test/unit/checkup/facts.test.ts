@@ -1,8 +1,10 @@
 /** The weaknesses, the matrix and the needs that follow from drawn facts of single requests. */
 import { describe, expect, it } from 'vitest'
 import { withAccepted } from '@shared/checkup/accepted'
+import type { Matrix } from '@shared/checkup/weaknesses'
 import { parsePlan } from '@shared/plan/parse'
 import type { LastingDamage, Wait } from '@shared/timeouts/timeouts'
+import { withHarmUnderLoad } from '../../../src-main/checkup/facts/matrix'
 import { concludeFrom, type DrawnCall, type DrawnRequests, FAILED, GOOD, WRONG } from './drawn-facts'
 
 const ENDLESS: Wait = { ms: null, watched_ms: 8_000, seen: 'still-waiting' }
@@ -227,6 +229,14 @@ describe('damage', () => {
   })
 })
 
+it('takes a garbled answer that is passed on for a flaw only if the description says what a good one has', async () => {
+  const requests = single({ after: { garbled: { user: WRONG } } })
+  const unchecked = await concludeFrom(requests)
+  expect([unchecked.ids, unchecked.cell('page', 'pay')]).toEqual([[], 'needed'])
+  const described = { requests: { page: { to: 'web', http: 'GET /page', has: ['price'] } } }
+  expect((await concludeFrom(requests, { described })).ids).toEqual(['wrong-answers:pay'])
+})
+
 describe('a request that fails without a service', () => {
   const GAP = single({ user: GOOD, after: { silence: { user: FAILED } } })
   const cache = { link: 'web->cache', protocol: 'redis', call: 'GET' } as const
@@ -260,6 +270,10 @@ describe('a request that fails without a service', () => {
     ],
     ['it writes, and a read gets by', { post: [stock, tips], home: [{ ...tips, user: GOOD }] }],
     ['it asks for nothing else, and another read gets by', { page: [tips], home: [{ ...tips, user: GOOD }] }],
+    [
+      'it only overlooks that its write was refused',
+      { post: [{ ...stock, kind: 'write', after: { error: { user: GOOD } } }] },
+    ],
     ['it keeps sessions and jobs there', { post: [{ ...cache, user: GOOD }, filling] }],
   ])('needs it if %s', async (_why, requests) => {
     const { ids, needs } = await concludeFrom(requests)
@@ -312,6 +326,16 @@ describe('the matrix and the proposed needs', () => {
     expect([cell('page', 'pay'), needs]).toEqual(['needed', { page: ['pay'] }])
   })
 
+  it('show that a request suffers under load from a service that it doesn’t use', async () => {
+    const { matrix, first } = await concludeFrom({ ...single({ timeoutMs: null }), home: [{ link: 'web->db' }] })
+    const crowded = { ...first, id: 'crowds-out:pay', kind: 'crowds-out' as const, requests: ['home'] }
+    const cellsOf = ({ requests }: Matrix) => requests.map(({ cells }) => cells[0])
+    expect([matrix!, withHarmUnderLoad(matrix!, [crowded])].map(cellsOf)).toEqual([
+      ['hangs', 'unused'],
+      ['hangs', 'needless'],
+    ])
+  })
+
   it('leave a write that is repeated after a timeout to call by call', async () => {
     const silence = { attempts: 2, pauses_ms: [0], may_act_twice: true } as const
     const adding = { link: 'gate->tally', protocol: 'grpc', kind: 'opaque', timeoutMs: 1_000, after: { silence } }
@@ -332,7 +356,7 @@ describe('the matrix and the proposed needs', () => {
     const { cell, blindSpots } = await concludeFrom(requests)
     expect([cell('post', 'queue'), cell('post', 'tips')]).toEqual(['unverified', 'optional'])
     expect(blindSpots).toMatchObject([{ kind: 'undelivered-writes', names: ['post'], link: 'web->queue' }])
-    const checks = { kept: { each: 'post', then: { to: 'web', http: 'GET /kept' } } }
+    const checks = { kept: { each: 'post', then: { to: 'web', http: 'GET /kept/${uuid}' } } }
     expect((await concludeFrom(requests, { described: { checks } })).cell('post', 'queue')).toBe('optional')
   })
 })
