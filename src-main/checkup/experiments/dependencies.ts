@@ -19,7 +19,7 @@ import {
   type TimedExperiment,
 } from './experiment'
 import { shortestFaultMs, wholeSeconds } from './lengths'
-import { afterFacts, breaksDown, isLast, isMeasured, neighboursOf } from './measured'
+import { afterFacts, breaksDown, isLast, isMeasured, neighboursOf, reconnectsOften } from './measured'
 
 const say = message.checkups.experiments
 
@@ -90,7 +90,8 @@ function groupOf(
       : undefined
   if (kind !== 'failing' || service.hasPeers || !isLast(subject, seen)) return undefined
   const links = inUse(inbound, seen).filter(
-    (link) => !breaksDown(link, speaksHttp ? 'error' : 'reset', seen) && !isRare(link, seen),
+    (link) =>
+      !breaksDown(link, speaksHttp ? 'error' : 'reset', seen) && !reconnectsOften(link, seen) && !isRare(link, seen),
   )
   return links.length > 0 ? { id: speaksHttp ? 'all-apis-failing' : 'all-stores-failing', links } : undefined
 }

@@ -1,6 +1,8 @@
 /** What single requests have shown about links and requests. The experiments under load are chosen and sized by it. */
 import { endsOf } from '@shared/run/figures/impact'
 import type { CallTimeouts, Reaction, Timeouts } from '@shared/timeouts/timeouts'
+import { hasDamaged } from '../facts/fact'
+import { PAUSED_CALLS_MAX } from '../facts/retries'
 import { isBystander, usersOfLink } from '../facts/uses'
 import { inUse, linkIn } from './earlier'
 import { type EarlierResults, type Experiment, type Subject, TIMEOUTS_ID } from './experiment'
@@ -34,7 +36,14 @@ export function timeoutMsOn(link: string, facts: Facts): number | null {
 
 /** Whether the caller exits or stays broken when a call fails in this way. A load would only show that again. */
 export const breaksDown = (link: string, failure: 'reset' | 'error' | 'silence', facts: Facts): boolean =>
-  callsOn(link, facts).some(({ after }) => Boolean(after[failure]?.exited?.length || after[failure]?.lasts))
+  callsOn(link, facts).some(
+    ({ after: { [failure]: reaction }, reconnect }) =>
+      (reaction && hasDamaged(reaction)) || (failure === 'reset' && reconnect?.is_seen === false),
+  )
+
+/** Whether the caller was seen to open connection after connection for one call. */
+export const reconnectsOften = (link: string, facts: Facts): boolean =>
+  callsOn(link, facts).some(({ after }) => (after.reset?.attempts ?? 0) > PAUSED_CALLS_MAX)
 
 export const reactionsOn = (link: string, facts: Facts): Reaction[] =>
   callsOn(link, facts).flatMap(({ after }) => Object.values(after))

@@ -15,7 +15,7 @@ export const SENSIBLE_ATTEMPTS_MAX = 4
 /** Two layers that each retry once or twice stay below this. */
 const CALLS_MAX = 5
 /** Drivers and SDKs retry by themselves, with a backoff. */
-const PAUSED_CALLS_MAX = 10
+export const PAUSED_CALLS_MAX = 10
 
 /** Returns the reaction in which a failing call is multiplied most; undefined = it never is. */
 export function stormOf(subject: Subject): KindOfReaction | undefined {

@@ -1,19 +1,19 @@
 /**
- * Plants one weakness at a time in a copy of the example services, and prints what a check-up finds that it didn't find
- * before.
+ * Plants weaknesses in a copy of the example services, and prints the weaknesses that a check-up names only then.
  *
- *   node test/bench/checkup/planted.mjs [--whole] [NAME…]
+ *   node test/bench/checkup/planted.mjs [--whole] [NAME[+NAME…]…]
  *
- * Without `--whole`, only the experiments on the affected role or dependency run.
+ * Without `--whole`, only the experiments on the affected role or dependency run. Names that `+` joins are planted
+ * together, so they must belong to the same system.
  */
 import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 
-const SHOP = { system: 'shop.yaml', only: 'payments', set: [] }
+const SHOP = { system: 'shop.yaml', only: 'payments' }
 const STORE = { system: 'http-service.yaml', only: 'isolate-leader,power-cut', set: ['--set', 'sync=true'] }
 
 /** The weaknesses of `test/services/frail`, each with the experiment that should find it. */
@@ -33,7 +33,7 @@ const ON_LINKS = {
   'no-bulkhead': 'payments-just-in-time',
   'short-outer-timeout': 'payments-stalled',
 }
-const FRAIL = { system: inRoot('test', 'services', 'frail', 'system.yaml'), set: [], edits: [] }
+const FRAIL = { system: 'frail/system.yaml', switches: 'frail/http.mjs' }
 
 /** The same for `test/services/post-office`. */
 const OF_PROCESSES = {
@@ -47,16 +47,21 @@ const OF_PROCESSES = {
   stampede: 'cache-restarts',
   'early-ack': 'mailer-dies',
   'abrupt-worker': 'mailer-deploy',
-  'stuck-worker': 'queue-down',
-  'dying-worker': 'queue-down',
+  'stuck-worker': 'queue-restarts',
+  'dying-worker': 'queue-restarts',
 }
-const POST_OFFICE = { ...FRAIL, system: inRoot('test', 'services', 'post-office', 'system.yaml') }
+const POST_OFFICE = { system: 'post-office/system.yaml', switches: 'post-office/common.mjs' }
 
+/** A setting switches one weakness on, and this edit any number of them. */
 const switched = (subject, experiments) =>
   Object.fromEntries(
     Object.entries(experiments).map(([name, only]) => [
       name,
-      { ...subject, only, planted: ['--set', `weakness=${name}`] },
+      {
+        ...subject,
+        only,
+        edits: [[subject.switches, 'process.env.WEAKNESS === weakness', `weakness === '${name}' || $&`]],
+      },
     ]),
   )
 
@@ -97,64 +102,68 @@ const WEAKNESSES = {
       ['http-service.mjs', 'if (!(await confirm(entry', "if (method === 'PUT' && !(await confirm(entry"],
     ],
   },
-  'retried-charge': {
-    ...FRAIL,
-    system: inRoot('test', 'services', 'frail', 'charges.yaml'),
-    only: 'payments-too-late',
-    planted: ['--set', 'weakness=retried-charge'],
-  },
+  ...switched({ ...FRAIL, system: 'frail/charges.yaml' }, { 'retried-charge': 'payments-too-late' }),
   ...switched(FRAIL, ON_LINKS),
   ...switched(POST_OFFICE, OF_PROCESSES),
 }
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { whole: { type: 'boolean' } } })
 const before = new Map()
-for (const [name, weakness] of Object.entries(WEAKNESSES)) {
-  if (positionals.length > 0 && !positionals.includes(name)) continue
-  const system = `${basename(weakness.system)} ${values.whole ? '' : `(${weakness.only})`}`.trim()
+for (const name of positionals.length > 0 ? positionals : Object.keys(WEAKNESSES)) {
+  const planted = together(name.split('+'))
+  const system = `${planted.system} ${values.whole ? '' : `(${planted.only})`}`.trim()
   if (!before.has(system)) {
-    before.set(system, findingsIn({ ...weakness, edits: [], planted: [] }))
-    print(`${system} as it ships`, before.get(system))
+    before.set(system, checkUp({ ...planted, edits: [] }))
+    print(`${system} as it ships`, before.get(system), [])
   }
-  const isNew = ({ id, finding }) => !before.get(system).some((one) => one.id === id && one.finding === finding)
-  print(name, findingsIn(weakness).filter(isNew))
+  print(name, checkUp(planted), before.get(system).weaknesses)
 }
 
-function print(name, findings) {
-  process.stdout.write(`${name}: ${findings.length === 0 ? 'nothing found' : ''}\n`)
-  for (const { id, finding, seen, of, sentence } of findings)
-    process.stdout.write(`  ${id}, ${finding}, ${seen} of ${of}: ${sentence}\n`)
+function together(names) {
+  const all = names.map((name) => WEAKNESSES[name])
+  if (all.some((one) => one === undefined || one.system !== all[0].system))
+    throw new Error(`${names.join('+')} must name weaknesses of one system: ${Object.keys(WEAKNESSES).join(', ')}`)
+  return { ...all[0], only: all.map(({ only }) => only).join(), edits: all.flatMap(({ edits }) => edits) }
 }
 
-function findingsIn({ system, only, set, edits, planted = [] }) {
+function print(name, { weaknesses, rows, seconds }, known) {
+  const found = weaknesses.filter(({ id }) => !known.some((one) => one.id === id))
+  const runs = new Set(rows.flatMap((row) => row.runs)).size
+  const lines = [
+    ...found.map(({ id, confirmed, is_expected, sentence }) =>
+      [id, ...(confirmed ? [] : ['not confirmed']), ...(is_expected ? ['expected'] : [])]
+        .join(', ')
+        .concat(`: ${sentence}`),
+    ),
+    ...rows
+      .filter(({ state }) => ['unknown', 'not-tried'].includes(state))
+      .map((row) => `${row.id}, ${row.state}: ${row.sentence}`),
+  ]
+  process.stdout.write(`${name}: ${found.length} found in ${runs} runs and ${Math.round(seconds)} s\n`)
+  for (const line of lines) process.stdout.write(`  ${line}\n`)
+}
+
+function checkUp({ system, only, set = [], edits }) {
   const dir = mkdtempSync(join(tmpdir(), 'faultline-planted-'))
   try {
     cpSync(inRoot('resources', 'systems'), dir, { recursive: true })
+    for (const folder of ['frail', 'post-office'])
+      cpSync(inRoot('test', 'services', folder), join(dir, folder), { recursive: true })
+    symlinkSync(inRoot('node_modules'), join(dir, 'node_modules'), 'junction')
     for (const [file, piece, replacement] of edits) {
       const text = readFileSync(join(dir, file), 'utf8')
       if (!text.includes(piece)) throw new Error(`${file} no longer has: ${piece}`)
       writeFileSync(join(dir, file), text.replace(piece, replacement))
     }
-    const words = [
-      'checkup',
-      resolve(dir, system),
-      ...set,
-      ...planted,
-      ...(values.whole ? [] : ['--only', only]),
-      '--trust',
-      '--json',
-    ]
+    const words = ['checkup', join(dir, system), ...set, ...(values.whole ? [] : ['--only', only]), '--trust', '--json']
     const { stdout } = spawnSync(process.execPath, [inRoot('out', 'main', 'cli.js'), ...words], {
       env: { ...process.env, FAULTLINE_DATA: join(dir, 'data') },
       stdio: ['ignore', 'pipe', 'inherit'],
+      maxBuffer: Infinity,
     })
-    const { rows, error } = JSON.parse(stdout)
-    if (error) throw new Error(error.message)
-    return rows.flatMap(({ id, state, sentence, findings }) =>
-      ['found', 'survived', 'promised', 'nothing-new', 'unavoidable', 'single-point'].includes(state)
-        ? findings.map((one) => ({ id, ...one }))
-        : [{ id, finding: state, seen: 0, of: 0, sentence }],
-    )
+    const result = JSON.parse(stdout)
+    if (result.error) throw new Error(result.error.message)
+    return result
   } finally {
     rmSync(dir, { recursive: true, force: true })
   }

@@ -209,3 +209,27 @@ it('the judge finds the same recovery and verdict in a run that ended early as i
   )
   expect(early).toBeGreaterThan(30)
 })
+
+describe('a process that stays down', () => {
+  const expecting = (metric: string): Plan => ({
+    ...PLAN,
+    expect: [{ ...PLAN.expect[0]!, metric, fault: 'crash', comparator: '==', value: 0 } as Plan['expect'][number]],
+  })
+  /** Returns when the phase is given up; undefined = never. */
+  function givenUpAt(plan: Plan, down: Span): number | undefined {
+    const watch = new RecoveryWatch(plan)
+    return Array.from({ length: LIMIT_MS / 200 }, (_, step) => 200 * step).find((nowMs) => {
+      const state = healthy(nowMs)
+      const nodes = state.nodes.map((node) => ({ ...node, staysDown: node.id === 'n1' && isIn(nowMs, down) }))
+      return watch.lost({ ...state, nodes }).length > 0
+    })
+  }
+
+  it('ends the phase 2 s after the fault, if the plan expects that none does', () =>
+    expect(givenUpAt(expecting('exits.final'), [FAULT_MS, LIMIT_MS])).toBe(HEALED_MS + 2_000))
+
+  it('is waited for in any other plan', () => expect(givenUpAt(PLAN, [FAULT_MS, LIMIT_MS])).toBeUndefined())
+
+  it('is not one that is started again', () =>
+    expect(givenUpAt(expecting('exits.final'), [FAULT_MS, HEALED_MS + 1_000])).toBeUndefined())
+})

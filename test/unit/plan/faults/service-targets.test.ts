@@ -7,6 +7,7 @@ it.each([
   ['payments->web', ['payments1 web', 'payments2 web']],
   ['*->payments', ['web payments1', 'web payments2']],
   ['*->bank', ['payments1 bank', 'payments2 bank']],
+  ['web->payments1, *->bank, payments1->bank', ['payments1 bank', 'payments2 bank', 'web payments1']],
   ['*<->payments1', ['bank payments1', 'payments1 bank', 'payments1 web', 'web payments1']],
 ])('%s', (target, links) => {
   const { plan, problems } = planOfShop(
@@ -19,4 +20,9 @@ it.each([
 it('a service without callers has no calls to break', () => {
   const { problems } = planOfShop('{ id: a, at: 1s, for: 2s, fault: latency, latency: 50ms, target: "*->web" }')
   expect(problems).toContainEqual(expect.objectContaining({ severity: 'error', path: 'timeline[0].target' }))
+})
+
+it('a list is refused if one of its links does not exist', () => {
+  const { problems } = planOfShop('{ id: a, at: 1s, for: 2s, fault: reset, target: "web->payments, web->bank" }')
+  expect(problems.map(({ message }) => `${message}`)).toContainEqual(expect.stringContaining('web->bank'))
 })
