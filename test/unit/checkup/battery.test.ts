@@ -13,12 +13,12 @@ import { newFolder } from '../../folder'
 import { checkedUp, examined } from './drawn'
 
 const idsOf = async (system: string, set: string[] = []) =>
-  (await checkedUp(system, undefined, { set, stopAfter: 0 })).result.rows.map(({ id }) => id)
+  (await checkedUp(system, undefined, { set, only: ['*'], stopAfter: 0 })).result.rows.map(({ id }) => id)
 
 it.each(['faultline', 'etcd', ...SHIPPED_SYSTEMS])(
   'every experiment of %s has a plan without problems',
   async (name) => {
-    const { result } = await checkedUp(name, undefined, { stopAfter: 0 })
+    const { result } = await checkedUp(name, undefined, { only: ['*'], stopAfter: 0 })
     for (const { id, plan, sentence } of result.rows) {
       expect(plan, `${id}: ${sentence}`).not.toBeNull()
       const problems = parsePlan(plan!, systemsFrom('.')).problems
@@ -43,9 +43,8 @@ it('each dependency is down, silent, slow and failing, and each replica dies', a
   expect(ids.filter((id) => /^(payments|gateway)/.test(id))).toEqual([
     ...['dies', 'deploy', 'starts-without-orders', 'starts-without-stock'].map((what) => `gateway-${what}`),
     ...['down', 'silent', 'slow', 'failing'].map((what) => `payments-${what}`),
-    ...['dead-connections', 'throttled', 'stalled', 'cut-short', 'garbled', 'prolonged'].map(
-      (what) => `payments-${what}`,
-    ),
+    ...['throttled', 'stalled', 'cut-short', 'garbled', 'prolonged'].map((what) => `payments-${what}`),
+    ...['dead-connections', 'outage'].map((what) => `payments-${what}`),
     ...['just-in-time', 'too-late', 'fallback'].map((what) => `payments-${what}`),
     'payments1-dies',
     'payments2-dies',
@@ -164,8 +163,9 @@ requests: { order: POST /orders }
       'call-by-call',
       ...['dies', 'deploy', 'starts-without-cache'].map((what) => `web-${what}`),
       ...['down', 'silent', 'slow', 'failing'].map((what) => `cache-${what}`),
-      ...['dead-connections', 'just-in-time', 'too-late'].map((what) => `cache-${what}`),
+      ...['dead-connections', 'outage', 'just-in-time', 'too-late'].map((what) => `cache-${what}`),
       ...expected,
+      ...['all-dead-connections', 'all-restart', 'all-outage'],
       'spike',
       'spike-lower',
       'spike-with-delays',
@@ -173,7 +173,7 @@ requests: { order: POST /orders }
   })
 
   it('has a valid plan for each, and only its own nodes are restarted or lose power', async () => {
-    const { result, row } = await checkedUp(file, undefined, { stopAfter: 0 })
+    const { result, row } = await checkedUp(file, undefined, { only: ['*'], stopAfter: 0 })
     expect(result.rows.filter(({ plan }) => plan === null).map(({ id, sentence }) => `${id}: ${sentence}`)).toEqual([])
     expect(['cache-rolling-restart', 'cache-power-cut'].map((id) => row(id).target)).toEqual(['cache', 'cache'])
     expect(`${row('cache-leader-isolate').name}`).toBe('The leader of cache is isolated')

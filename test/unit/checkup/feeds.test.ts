@@ -15,22 +15,18 @@ const links = ['web->events', 'web->socket'].map((link) => ({
 }))
 const CONTROL = { more: { links, unused_links: ['web->ticker'] } as unknown as Report }
 
-const checked = (drawn: Record<string, Drawn> = {}) =>
-  checkedUp(FEEDS, (id) => (id === 'no-fault' ? CONTROL : (drawn[id] ?? CONTROL)), { only: ['events'] })
+const checked = (drawn: Record<string, Drawn> = {}, only = ['events']) =>
+  checkedUp(FEEDS, (id) => (id === 'no-fault' ? CONTROL : (drawn[id] ?? CONTROL)), { only })
 const gapsOf = async (drawn?: Record<string, Drawn>): Promise<string> =>
   (await checked(drawn)).result.not_examined!.map(({ sentence }) => sentence).join(' ')
 
 it('a feed gets the faults that act on a connection, and none on single calls', async () => {
-  const { result } = await checked()
+  const { result } = await checked({}, [])
   const faults = result.rows
     .filter(({ target }) => target?.endsWith('>events'))
     .map(({ fault, target }) => `${fault} ${target}`)
-  expect(faults).toEqual([
-    'partition web<->events',
-    'latency web<->events',
-    'reset web<->events',
-    'dead-connections web->events',
-  ])
+  expect(faults).toEqual(['partition web<->events', 'latency web<->events', 'reset web<->events'])
+  expect(result.rows.find(({ fault }) => fault === 'dead-connections')!.target).toContain('web->events')
 })
 
 it('each feed that does not resume is a weakness of its own', async () => {

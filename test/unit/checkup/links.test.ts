@@ -1,72 +1,23 @@
 /** Which experiments on links and under load a system gets after its first runs, and what they expect. */
 import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
-import type { LinkPeriod, LinkResult, RequestImpact } from '@shared/run/figures/impact'
-import type { ExpectationResult, Report } from '@shared/run/report'
+import type { LinkResult } from '@shared/run/figures/impact'
 import { descriptionFor } from '@shared/descriptions/in-plan'
+import type { CallTimeouts, Reaction } from '@shared/timeouts/timeouts'
 import { batteryOf } from '../../../src-main/checkup/battery'
+import type { EarlierResults } from '../../../src-main/checkup/experiments/experiment'
 import { planOf } from '../../../src-main/checkup/plans'
-import { inRoot } from '../../../src-main/setup/places.mjs'
+import { selectExperiments } from '../../../src-main/checkup/selection'
 import { checkedUp, examined } from './drawn'
+import { FRAIL, NAMES, seenWith, type Shown, waiting } from './frail'
 
-const FRAIL = inRoot('test', 'services', 'frail', 'system.yaml')
 const { text, plan, systems } = await examined(FRAIL)
 
-const NAMES = ['pay', 'save', 'look', 'about']
-/** Of 200 requests, 50 have each name. */
-const USUAL: Record<string, Partial<LinkResult> & { calls: number }> = {
-  'edge->api': { calls: 200, used_by: NAMES },
-  'api->payments': { calls: 50, used_by: ['pay'] },
-  'api->backup': { calls: 0, used_by: null },
-  'api->db': { calls: 150, used_by: ['save'], protocol: 'postgresql' },
-  'api->cache': { calls: 50, used_by: ['look'], protocol: 'redis' },
-}
-
-interface Shown {
-  links?: Record<string, Partial<LinkPeriod>>
-  requests?: Record<string, Partial<RequestImpact>>
-  missed?: Partial<ExpectationResult>[]
-  unused?: string[]
-  /** calls in the baseline */
-  usual?: Record<string, number>
-  facts?: Record<string, Partial<LinkResult>>
-}
-
-function reportOf(id: string, shown: Shown): Report {
-  const { links = {}, requests = {}, missed = [], unused = ['api->backup'], usual: fewer = {} } = shown
-  const periods = (during: object, usual: object) => [
-    { fault: null, from_ms: 0, to_ms: 4_000, ...usual },
-    { fault: id, from_ms: 4_000, to_ms: 8_000, ...usual, ...during },
-  ]
-  const impactOf = (own: Shown['requests']) => ({
-    requests: NAMES.map((name) => ({ name, total: 50, good: 50, response_ms: { max: 5 }, ...own![name] })),
-  })
-  return {
-    valid: true,
-    faults: [{ id }],
-    expectations: missed.map((one) => ({ fault: id, held: false, ...one })),
-    impact: periods(impactOf(requests), impactOf({})),
-    links: Object.entries(USUAL).map(([link, { calls, ...rest }]) => ({
-      ...{ link, ...rest, ...shown.facts?.[link] },
-      periods: periods(links[link] ?? {}, {
-        calls: fewer[link] ?? calls,
-        connections: 0,
-        given_up: 0,
-        requests: link === 'edge->api' ? 200 : 50,
-      }),
-    })),
-    unused_links: unused,
-    goodput: { asked_per_s: 50 },
-  } as unknown as Report
-}
-
-/** Returns an experiment with its plan, once all have run and have shown nothing but this; null = it gets no run. */
-function chosen(id: string, shown: Record<string, Shown> = {}) {
-  const control = reportOf('no-fault', shown['no-fault'] ?? {})
-  const runs = new Map(batteryOf(plan).map((one) => [one.id, [reportOf(one.id, shown[one.id] ?? {})]]))
-  const experiment = batteryOf(plan, { control, runs }).find((one) => one.id === id)
-  if (experiment === undefined) return null
-  const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
+/** Returns an experiment with its plan, as `--only` would run it. */
+function named(id: string, shown: Shown = {}) {
+  const seen = seenWith(shown)
+  const experiment = batteryOf(plan, seen).find((one) => one.id === id)!
+  const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, ...seen }
   const { timeline, expect: limits } = parsePlan(planOf(experiment, basis), systems).plan!
   return {
     experiment,
@@ -76,141 +27,187 @@ function chosen(id: string, shown: Record<string, Shown> = {}) {
   }
 }
 
-const timingOut = (ms: number, more: Partial<LinkPeriod> = {}): Shown => ({
-  links: { 'api->payments': { timeout: { ms, calls: 20 }, given_up: 20, ...more } },
+/** Returns the ids of the experiments that run under load without being named. */
+const chosen = (shown: Shown = {}): string[] =>
+  batteryOf(plan, seenWith(shown)).flatMap(({ id, entries, onlyIfNamed }) =>
+    onlyIfNamed || entries.length === 0 ? [] : id,
+  )
+
+const paying = (call: Partial<CallTimeouts>, more: Shown = {}): Shown => ({ calls: { 'api->payments': call }, ...more })
+const UNMEASURED: Shown = { unmeasured: ['api->payments', 'api->db'] }
+const STUCK = { missed: [{ metric: 'recovery.from_heal' }] }
+const LASTS = { lasts: { watched_ms: 5_000 } } as Reaction
+
+it('a sound system gets a load only for what needs a crowd or time', () =>
+  expect(chosen()).toEqual([
+    ...['edge-deploy', 'api-deploy', 'payments-failing', 'payments-deploy', 'db-restarts', 'cache-restarts'],
+    ...['all-dead-connections', 'all-stores-failing', 'all-restart', 'all-outage'],
+    ...['spike', 'spike-with-delays', 'spike-with-errors'],
+  ]))
+
+it('every experiment can be named, whatever earlier runs have shown', () => {
+  const idsAfter = (seen?: EarlierResults) => batteryOf(plan, seen).map(({ id }) => id)
+  const broken = paying({ after: { reset: LASTS } }, { runs: { spike: STUCK, 'db-restarts': STUCK } })
+  for (const shown of [{}, UNMEASURED, broken]) expect(idsAfter(seenWith(shown))).toEqual(idsAfter())
 })
-const HUNG: Shown = { requests: { pay: { good: 0 } }, missed: [{ metric: 'response.p90', op: 'pay' }] }
-const STUCK: Shown = { missed: [{ metric: 'recovery.from_heal' }] }
+
+it('a link that single requests have not measured keeps its experiments', () => {
+  const kinds = ['down', 'silent', 'slow', 'throttled', 'stalled', 'cut-short', 'garbled', 'too-late']
+  expect(chosen(UNMEASURED)).toEqual(expect.arrayContaining([...kinds.map((kind) => `payments-${kind}`), 'db-errors']))
+  expect(chosen(UNMEASURED)).not.toContain('cache-silent')
+})
+
+it('a dependency is down under load if the health of its caller is polled', () => {
+  expect(chosen({ links: { 'edge->api': { background: ['GET /health'] } } })).toContain('payments-down')
+  expect(chosen({ links: { 'api->payments': { background: ['GET /health'] } } })).not.toContain('payments-down')
+})
 
 describe('bad answers', () => {
   it('are not tried on a link that no request uses', () => {
-    expect(['throttled', 'stalled', 'too-late'].map((kind) => chosen(`backup-${kind}`))).toEqual([null, null, null])
+    expect(chosen({ unmeasured: ['api->backup'] }).filter((id) => id.startsWith('backup'))).toEqual([])
   })
 
   it('may make users wait for Retry-After, but may not be repeated early', () => {
-    const { scopesOf } = chosen('payments-throttled')!
+    const { scopesOf } = named('payments-throttled')
     expect([scopesOf('early_retries'), scopesOf('response.p90')]).toEqual([['api->payments'], []])
   })
 
-  it('stall only if a silence has not made all their users hang', () => {
-    expect(chosen('payments-stalled')!.scopesOf('abandoned_calls')).toEqual(['api->payments'])
-    expect(chosen('api-stalled')!.scopesOf('abandoned_calls')).toEqual([]) // only users call edge
-    expect(chosen('payments-stalled', { 'payments-silent': HUNG })).toBeNull()
+  it('that stall may leave no calls open for nobody', () => {
+    expect(named('payments-stalled').scopesOf('abandoned_calls')).toEqual(['api->payments'])
+    expect(named('api-stalled').scopesOf('abandoned_calls')).toEqual([]) // only users call edge
   })
 
-  it('leave out a limit that a milder fault has broken, and say so', () => {
-    const missed = [{ metric: 'unavailability.longest', op: 'look' }, { metric: 'recovery.from_heal' }]
-    const { scopesOf, experiment } = chosen('payments-cut-short', { 'payments-failing': { missed } })!
-    expect(scopesOf('unavailability.longest')).toEqual(['save', 'about'])
-    expect(scopesOf('recovery.from_heal')).toHaveLength(1)
-    expect(experiment.knownFrom).toContain('payments-failing')
-  })
-
-  it('last longer if a cache has kept most calls from them, but not if a breaker has', () => {
-    const few = { 'payments-failing': { links: { 'api->payments': { calls: 2 } } } }
-    expect(chosen('payments-prolonged', { ...few, 'no-fault': { usual: { 'api->payments': 1 } } })).not.toBeNull()
-    expect(chosen('payments-prolonged', few)).toBeNull()
+  it('last longer if a cache keeps most calls from them', () => {
+    expect(chosen({ ...UNMEASURED, usual: { 'api->payments': 1 } })).toContain('payments-prolonged')
+    expect(chosen(UNMEASURED)).not.toContain('payments-prolonged')
   })
 
   it('of a database limit its statements and connections, but not those of another one', () => {
-    const { limitOf } = chosen('db-errors')!
+    const { limitOf } = named('db-errors')
     expect([limitOf('calls', 'api->db'), limitOf('connections', 'api->db')]).toEqual([7.5, 7.5])
     expect(limitOf('calls', 'api->cache')).toBeUndefined()
   })
 })
 
+it('an experiment that nobody has named leaves out the limits that single requests have judged', () => {
+  const seen = seenWith(paying({ after: { error: { user: { is_wrong: true } } as Reaction } }))
+  const limitsOf = (only: string[]): string[] => {
+    const experiment = selectExperiments(plan, { only }, seen).experiments.find(({ id }) => id === 'payments-failing')!
+    const written = planOf(experiment, { text, plan, description: null, faultMs: 3_000, ...seen })
+    return parsePlan(written, systems).plan!.expect.map(({ metric, op, link }) => `${metric} ${op ?? link}`)
+  }
+  const judged = ['calls api->payments', 'response.p90 pay', 'unavailability.longest pay', 'wrong_answers pay']
+  expect(limitsOf(['payments-failing'])).toEqual(expect.arrayContaining(judged))
+  expect(limitsOf([]).filter((limit) => judged.includes(limit))).toEqual([])
+  expect(limitsOf([])).toEqual(expect.arrayContaining(['unavailability.longest look', 'wrong_answers look']))
+})
+
 it('a broker refuses messages only if it gets some that it can refuse, also in a spike', () => {
-  const asBroker = (facts: Partial<LinkResult>) => ({
-    'no-fault': { facts: { 'api->db': { protocol: 'amqp' as const, ...facts } } },
+  const asBroker = (more: Partial<LinkResult>) => ({
+    ...UNMEASURED,
+    links: { 'api->db': { protocol: 'amqp' as const, ...more } },
   })
-  const control = reportOf('no-fault', asBroker({})['no-fault'])
-  const planned = batteryOf(plan, { control, runs: new Map() }).find(({ id }) => id === 'db-errors')!
+  const planned = batteryOf(plan, seenWith(asBroker({}))).find(({ id }) => id === 'db-errors')!
   expect(planned.entries[0]!.keys).toMatchObject({ fault: 'broker-error', error: 'nack' })
   const shown = asBroker({ unrefusable: true })
-  expect(chosen('db-errors', shown)).toBeNull()
-  const { experiment, faults } = chosen('spike-with-errors', shown)!
-  expect(faults.map(([, target]) => target)).toEqual(['users', 'api->payments', 'api->cache'])
-  expect(experiment.after).not.toContain('db-errors')
+  expect(chosen(shown)).not.toContain('db-errors')
+  expect(named('spike-with-errors', shown).faults.map(([, target]) => target)).toEqual([
+    'users',
+    'api->payments',
+    'api->cache',
+  ])
 })
 
-it('connections die unless an HTTP client has shown that it closes them', () => {
-  expect(chosen('payments-dead-connections', { 'payments-silent': timingOut(1_000) })).toBeNull()
-  expect(chosen('payments-dead-connections')!.scopesOf('unavailability.longest')).toEqual([])
-  expect(chosen('cache-dead-connections')).not.toBeNull()
+describe('connections die', () => {
+  const dead = (shown?: Shown) => named('all-dead-connections', shown).experiment.links
+
+  it('unless an HTTP client has shown that it closes them', () => {
+    expect(dead()).toEqual(['api->db', 'api->cache'])
+    expect(dead(paying(waiting(null)))).toContain('api->payments')
+    expect(named('payments-dead-connections').scopesOf('unavailability.longest')).toEqual([])
+  })
+
+  it('although a gRPC client gives up calls, since it keeps its connection', () =>
+    expect(dead({ links: { 'api->payments': { protocol: 'grpc' } } })).toContain('api->payments'))
 })
 
-it('connections die although a gRPC client gives up calls, since it keeps its connection', () => {
-  const control = reportOf('none', {})
-  control.links!.find(({ link }) => link === 'api->payments')!.protocol = 'grpc'
-  const runs = new Map([['payments-silent', [reportOf('payments-silent', timingOut(1_000))]]])
-  expect(batteryOf(plan, { control, runs }).map(({ id }) => id)).toContain('payments-dead-connections')
+it('a long outage leaves out gRPC, and what has not recovered from a short one', () => {
+  const away = (shown: Shown) => named('all-outage', shown).experiment.links
+  expect(away({})).toEqual(['api->payments', 'api->db', 'api->cache'])
+  expect(away({ links: { 'api->payments': { protocol: 'grpc' } }, runs: { 'db-restarts': STUCK } })).toEqual([
+    'api->cache',
+  ])
+})
+
+it('a link whose caller exits at a reset gets no load that would show the same', () => {
+  const ids = chosen({ calls: { 'api->db': { after: { reset: { exited: ['api'] } as Reaction } } } })
+  expect(ids.filter((id) => /^(db|cache)-|stores/.test(id))).toEqual(['cache-failing', 'cache-restarts'])
 })
 
 describe('delays around a timeout', () => {
-  const delaysFor = (shown: Record<string, Shown>) =>
-    ['just-in-time', 'too-late'].map((kind) => chosen(`payments-${kind}`, shown)?.faults[0]![2])
-
   it.each([
     [2_000, [1_600, 2_500]],
-    [1_000, [undefined, 1_400]],
-    [500, [undefined, undefined]],
-    [30_000, [undefined, undefined]],
-  ])('of %i ms are those that the usual delay has not covered', (ms, delays) => {
-    expect(delaysFor({ 'payments-stalled': timingOut(ms) })).toEqual(delays)
+    [1_000, [800, 1_400]],
+    [5_000, [2_400, 6_250]],
+    [null, [2_400, 3_750]],
+  ])('of %s ms are %j', (ms, delays) => {
+    const delayOf = (kind: string) => named(`payments-${kind}`, paying(waiting(ms))).faults[0]![2]
+    expect(['just-in-time', 'too-late'].map(delayOf)).toEqual(delays)
   })
 
-  it('stay below a short one if a breaker has stopped the calls under the usual delay', () => {
-    expect(delaysFor({ 'payments-slow': timingOut(500, { calls: 8 }) })).toEqual([400, undefined])
-  })
+  it.each([
+    ['a long timeout', waiting(1_400), true],
+    ['no timeout', waiting(null), true],
+    ['a short one', waiting(300), false],
+    ['a short one that blocks other requests', { blocks_others: true }, true],
+    ['a call that nobody waits for', { ...waiting(null), is_late: true }, false],
+  ] as const)('may crowd out other requests with %s', (_, call, is) =>
+    expect(chosen(paying(call)).includes('payments-just-in-time')).toBe(is),
+  )
 
-  it('follow from the wait of users if the caller keeps its connection, unless they hung', () => {
-    const waited = { requests: { pay: { response_ms: { p50: 990, p99: 1_000, max: 1_000 } } } }
-    expect(delaysFor({ 'payments-silent': waited })).toEqual([undefined, 1_400])
-    expect(delaysFor({ 'payments-silent': { ...HUNG, ...waited } })).toEqual([undefined, undefined])
-  })
+  it('crowd out nothing if every request uses the service', () =>
+    expect(chosen({ calls: { 'edge->api': waiting(null) } })).not.toContain('api-just-in-time'))
 
   it('act on the answers, and judge only the requests that don’t use the link', () => {
-    const { faults, scopesOf } = chosen('payments-too-late', { 'payments-stalled': timingOut(1_000) })!
+    const { faults, scopesOf } = named('payments-too-late', paying(waiting(1_000)))
     expect(faults).toEqual([['latency', 'payments->api', 1_400]])
     expect([scopesOf('response.p90'), scopesOf('wrong_answers')]).toEqual([NAMES.slice(1), NAMES])
   })
 })
 
 describe('a fallback', () => {
-  const brokenAfter = (id: string, down: Shown) =>
-    chosen(`${id}-fallback`, { [`${id}-down`]: down })?.faults.map(([, target]) => target)
+  const brokenIn = (id: string, shown?: Shown) => named(id, shown).faults.map(([, target]) => target)
 
-  it('is a link that only the fault has put to use, or one with clearly more calls', () => {
-    expect(brokenAfter('payments', { unused: [] })).toEqual(['api->payments', 'api->backup'])
-    expect(brokenAfter('cache', { links: { 'api->db': { calls: 300 } } })).toEqual(['api->cache', 'api->db'])
+  it('is the link that a single request has taken instead', () => {
+    const reset = { fallbacks: [{ link: 'api->db', call: 'SELECT' }] } as Reaction
+    expect(brokenIn('cache-fallback', { calls: { 'api->cache': { after: { reset } } } })).toEqual([
+      'api->cache',
+      'api->db',
+    ])
   })
 
-  it('is not broken if the first fault alone has left lasting damage', () => {
-    expect(brokenAfter('payments', { unused: [], missed: [{ metric: 'recovery.from_heal' }] })).toBeUndefined()
-  })
-
-  it('is not a link with its usual calls, or one on which whole requests are repeated', () => {
-    expect(brokenAfter('payments', {})).toBeUndefined()
-    expect(brokenAfter('cache', { links: { 'api->db': { calls: 300 }, 'edge->api': { calls: 400 } } })).toBeUndefined()
-  })
+  it('is otherwise a link that no request uses', () =>
+    expect(brokenIn('payments-fallback')).toEqual(['api->payments', 'api->backup']))
 })
 
 describe('more load', () => {
   it('comes with faults on the last links in use, and stays below their timeouts', () => {
-    expect(chosen('spike-with-delays', { 'payments-slow': timingOut(300) })!.faults).toEqual([
+    expect(named('spike-with-delays', paying(waiting(2_000))).faults).toEqual([
       ['spike', 'users', { times: 10 }],
-      ['latency', 'payments->api', 240],
-      ['latency', 'db->api', 500],
-      ['latency', 'cache->api', 500],
+      ['latency', 'payments->api', 500],
+      ['latency', 'db->api', 240],
+      ['latency', 'cache->api', 240],
     ])
   })
 
   it('is not combined with anything from which the system has not recovered', () => {
-    const brokenAfter = (shown: Record<string, Shown>) =>
-      chosen('spike-with-errors', shown)!.faults.map(([, target]) => target)
+    const brokenAfter = (shown: Shown) => named('spike-with-errors', shown).faults.map(([, target]) => target)
     expect(brokenAfter({})).toEqual(['users', 'api->payments', 'api->db', 'api->cache'])
-    expect(brokenAfter({ 'payments-failing': STUCK, 'db-errors': STUCK })).toEqual(['users', 'api->cache'])
-    expect(chosen('spike-with-delays', { spike: STUCK })).toBeNull()
+    expect(brokenAfter(paying({ after: { error: LASTS } }, { runs: { 'db-failing': STUCK } }))).toEqual([
+      'users',
+      'api->cache',
+    ])
+    expect(chosen({ runs: { spike: STUCK } }).filter((id) => id.startsWith('spike'))).toEqual(['spike'])
   })
 
   it.each([
@@ -227,6 +224,9 @@ describe('more load', () => {
 })
 
 it('only the last service of a chain answers 200 with an error', () => {
-  expect(chosen('payments-garbled')!.scopesOf('wrong_answers')).toEqual(NAMES)
-  expect([chosen('api-garbled'), chosen('db-garbled')]).toEqual([null, null])
+  expect(named('payments-garbled').scopesOf('wrong_answers')).toEqual(NAMES)
+  expect(batteryOf(plan).flatMap(({ kind, service }) => (kind === 'garbled' ? service! : []))).toEqual([
+    'payments',
+    'backup',
+  ])
 })

@@ -5,6 +5,7 @@ import { describe, expect, it } from 'vitest'
 import { parsePlan } from '@shared/plan/parse'
 import type { FaultResult, Report } from '@shared/run/report'
 import { descriptionFor } from '@shared/descriptions/in-plan'
+import type { Timeouts } from '@shared/timeouts/timeouts'
 import { batteryOf } from '../../../src-main/checkup/battery'
 import { planOf } from '../../../src-main/checkup/plans'
 import { newFolder } from '../../folder'
@@ -25,27 +26,29 @@ const control = {
     ...[link('mailer->queue', 'tcp', 50), link('mailer->store', 'http', 15)],
   ],
 } as Report
-/** A run in which these of the two requests went on working. */
-const down = (...working: string[]) =>
-  ({
-    faults: [{ id: 'f' }],
-    expectations: [],
-    impact: [
-      {
-        fault: 'f',
-        requests: ['send', 'quote'].map((name) => ({ name, total: 45, good: working.includes(name) ? 45 : 0 })),
-      },
-    ],
-  }) as unknown as Report
+/** The facts of two requests that use the rates and the queue. These go on working without either. */
+const factsWith = (...working: string[]) => {
+  const [names, links] = [
+    ['send', 'quote'],
+    ['api->rates', 'api->queue'],
+  ]
+  const calls = links.map((name) => ({ link: name }))
+  const after = (request: string) => ({ reset: { got: working.includes(request) ? 'usual' : 'error' } })
+  return {
+    requests: names.map((name) => ({ name, to: 'api', calls })),
+    links: calls.map((call) => ({ ...call, calls: [{ ...call, waits: {}, after: {} }] })),
+    uses: names.flatMap((request) => calls.map((call) => ({ ...call, request, after: after(request) }))),
+  } as unknown as Timeouts
+}
 
-const batteryWith = (runs: Record<string, Report[]> = {}) =>
-  batteryOf(plan, { control, runs: new Map(Object.entries(runs)) })
+const batteryWith = (timeouts: Timeouts | null = null, runs: Record<string, Report[]> = {}) =>
+  batteryOf(plan, { control, timeouts, runs: new Map(Object.entries(runs)) })
 
-function planFor(id: string, runs: Record<string, Report[]> = {}) {
-  const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control }
+function planFor(id: string, timeouts: Timeouts | null = null) {
+  const basis = { text, plan, description: descriptionFor(plan, systems), faultMs: 3_000, control, timeouts }
   const written = parsePlan(
     planOf(
-      batteryWith(runs).find((one) => one.id === id)!,
+      batteryWith(timeouts).find((one) => one.id === id)!,
       basis,
     ),
     systems,
@@ -94,10 +97,9 @@ it('a service is kept at work when it has to stop, and a worker when it is kille
 })
 
 it('a service starts only without the dependencies that it used in its first start', () =>
-  expect(batteryWith().flatMap(({ id, link: cut }) => (id.startsWith('api-starts') ? cut! : []))).toEqual([
-    'api->rates',
-    'api->queue',
-  ]))
+  expect(
+    batteryWith().flatMap(({ id, link: cut, group }) => (id.startsWith('api-starts') && group ? cut! : [])),
+  ).toEqual(['api->rates', 'api->queue']))
 
 it.each([
   ['rates', ['send'], true],
@@ -105,11 +107,7 @@ it.each([
   ['queue', ['send', 'quote'], true],
   ['queue', ['quote'], false],
 ])('a start must not wait for %s if %j worked without it: %s', (called, working, is) =>
-  expect(
-    planFor(`api-starts-without-${called}`, { [`${called}-down`]: [down(...working)] }).metrics.includes(
-      'startup.time',
-    ),
-  ).toBe(is),
+  expect(planFor(`api-starts-without-${called}`, factsWith(...working)).metrics.includes('startup.time')).toBe(is),
 )
 
 it.each([
@@ -123,6 +121,33 @@ it.each([
   })
   expect(row(id)).toMatchObject({ finding, confirmed: true })
   expect(`${row(id).sentence}`).toMatch(sentence)
+})
+
+it('a second replica dies only if the crash of the first has told nothing', () => {
+  const isSpared = (runs: Record<string, Report[]>) =>
+    batteryWith(null, runs).find(({ id }) => id === 'api2-dies')!.onlyIfNamed
+  expect([{}, { 'api1-dies': [control] }, { 'api1-dies': [] }].map(isSpared)).toEqual([true, true, false])
+})
+
+it.each([
+  ['store-deploy', 'shutdown.dropped', 9, 1],
+  ['store-deploy', 'shutdown.dropped', 1, 2],
+  ['store-deploy', 'shutdown.killed', 1, 1],
+  ['store-deploy', 'startup.errors', 9, 2],
+  ['api-starts-without-queue', 'exits', 1, 1],
+  ['queue-restarts', 'exits.final', 1, 1],
+])('in %s, %s of %i is confirmed after %i runs', async (id, metric, value, runs) => {
+  const drawn = { values: { [metric]: value }, places: ['store1'] }
+  const { row, result } = await checkedUp(SYSTEM, (own) => (own === id ? drawn : undefined), { only: [id] })
+  expect(row(id)).toMatchObject({ confirmed: true, runs: { length: runs } })
+  expect(result.weaknesses!.map(({ confirmed }) => confirmed)).toEqual([true])
+})
+
+it('a run that something has disturbed proves no kill', async () => {
+  const drawn = { values: { 'shutdown.killed': 1 }, places: ['store1'], valid: false }
+  const draw = (id: string, round: number) => (id === 'store-deploy' && round === 0 ? drawn : undefined)
+  const { row } = await checkedUp(SYSTEM, draw, { only: ['store-deploy'], keepsSystems: false })
+  expect(row('store-deploy').findings).toEqual([])
 })
 
 describe('a leader stays slow for longer', async () => {
@@ -139,7 +164,9 @@ describe('a leader stays slow for longer', async () => {
     ['not if it was replaced already', 1_800, { elected_ms: 900 }, false],
   ])('%s', (_, elected_ms, slowed, is) => {
     const runs = new Map(Object.entries({ 'crash-leader': runWith({ elected_ms }), 'slow-leader': runWith(slowed) }))
-    expect(batteryOf(cluster, { control: null, runs }).some(({ id }) => id === 'slow-leader-long')).toBe(is)
+    expect(
+      batteryOf(cluster, { control: null, timeouts: null, runs }).some(({ id }) => id === 'slow-leader-long'),
+    ).toBe(is)
   })
 })
 

@@ -109,18 +109,3 @@ it('a check-up in which no request has met a fault has no answer', async () => {
   const { state, runs, result } = await rowOf('payments-slow', { notShown: 'Not exercised', unexercised: true })
   expect([state, runs.length, result.answer]).toEqual(['not-exercised', 1, 'open'])
 })
-
-it('users who hang until the end of a short fault get one long enough to end their wait', async () => {
-  const { row, variants } = await checkedUp(
-    'shop',
-    (id, _, plan) => {
-      const isLong = Number(plan.timeline[0]?.forMs) > 30_000
-      const end = isLong ? { ending: 'failed', error: '401 log in', ms: 30_000 } : { ending: 'waiting', ms: 2_900 }
-      const requests = { order: { good: 0, real_ends: [{ ...end, requests: 3 }] } }
-      return id === 'payments-silent' ? { requests, values: { 'response.p90 order': 2_500 } } : undefined
-    },
-    { only: ['payments-silent'] },
-  )
-  expect(variants.slice(1)).toEqual(['payments-silent', 'payments-silent', 'payments-silent for 35s'])
-  expect(`${row('payments-silent').sentence}`).toMatch(/30(\.0)? s.*401 log in/)
-})

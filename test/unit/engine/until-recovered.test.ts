@@ -213,7 +213,7 @@ it('the judge finds the same recovery and verdict in a run that ended early as i
 describe('a process that stays down', () => {
   const expecting = (metric: string): Plan => ({
     ...PLAN,
-    expect: [{ ...PLAN.expect[0]!, metric, fault: 'crash', comparator: '==', value: 0 } as Plan['expect'][number]],
+    expect: [{ ...PLAN.expect[0]!, metric, fault: 'crash', relation: '==', value: 0 } as Plan['expect'][number]],
   })
   /** Returns when the phase is given up; undefined = never. */
   function givenUpAt(plan: Plan, down: Span): number | undefined {

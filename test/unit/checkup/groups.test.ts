@@ -1,0 +1,107 @@
+/** Which members of a group run by themselves, and which row then has the finding. */
+import { describe, expect, it } from 'vitest'
+import type { Report } from '@shared/run/report'
+import { checkedUp, type Drawn } from './drawn'
+import { controlWith, factsWith, FRAIL, type Shown, waiting } from './frail'
+
+async function checked(drawn: Record<string, Drawn>, shown: Shown = {}, options: Parameters<typeof checkedUp>[2] = {}) {
+  const starts = [
+    { service: 'api', took_ms: 500, links: ['api->db', 'api->cache'] },
+    { service: 'edge', took_ms: 500, links: [] },
+  ]
+  const all: Record<string, Drawn> = {
+    timeouts: { more: { timeouts: factsWith(shown) } },
+    'no-fault': { more: { ...controlWith(shown), starts } },
+    ...drawn,
+  }
+  const result = await checkedUp(FRAIL, (id) => all[id], options)
+  return { ...result, ran: (pattern: RegExp) => result.variants.filter((id) => pattern.test(id)) }
+}
+
+/** The requests of one name go on failing after a fault. */
+function stuck(fault: string, name: string): Drawn {
+  const requests = [{ name, total: 45, good: 0, response_ms: {}, error: { error: '500', status: 500, requests: 45 } }]
+  const aftermath = [{ fault, from_ms: 6_000, to_ms: 19_000, requests, links: [] }]
+  return { values: { 'recovery.from_heal': 20_000 }, backMs: 23_000, more: { aftermath } as unknown as Report }
+}
+
+const [GROUP, MEMBER] = ['all-dead-connections', 'cache-dead-connections']
+
+it('a group that passes stands in for its members', async () => {
+  const { ran, result } = await checked({})
+  expect(ran(/dead-connections|outage|starts-without|dies|down/)).toEqual([GROUP, 'all-outage'])
+  expect(result.answer).toBe('passed')
+})
+
+describe('a finding of a group', () => {
+  it('is confirmed and named by one run of the member whose requests still fail', async () => {
+    const { ran, row, result } = await checked({ [GROUP]: stuck(GROUP, 'look'), [MEMBER]: stuck(MEMBER, 'look') })
+    expect(ran(/dead-connections/)).toEqual([GROUP, MEMBER])
+    expect(row(MEMBER)).toMatchObject({ finding: 'no-recovery', confirmed: true })
+    expect(row(GROUP)).toMatchObject({ state: 'nothing-new', findings: [], runs: { length: 1 } })
+    expect(`${row(GROUP).sentence}`).toContain(`named under ${MEMBER}`)
+    expect(result.weaknesses!.map(({ shown_by }) => shown_by.map((one) => one.row))).toEqual([[MEMBER]])
+  })
+
+  it('stays its own if no member shows it', async () => {
+    const { ran, row } = await checked({ [GROUP]: stuck(GROUP, 'look') })
+    expect(ran(/dead-connections/)).toEqual([GROUP, MEMBER, GROUP])
+    expect(row(GROUP)).toMatchObject({ finding: 'no-recovery', confirmed: true })
+  })
+
+  it('leaves the answer open until the member has run', async () => {
+    const { runs } = await checked({ [GROUP]: stuck(GROUP, 'look') })
+    const stopAfter = runs.findIndex(({ variant }) => variant === GROUP) + 1
+    const { row, result } = await checked({ [GROUP]: stuck(GROUP, 'look') }, {}, { stopAfter })
+    expect([row(GROUP).state, row(MEMBER).state, result.answer]).toEqual(['unknown', 'waiting', 'open'])
+  })
+
+  it('is also found after a long outage that a short one has not shown', async () => {
+    const { row } = await checked({
+      'all-outage': stuck('all-outage', 'save'),
+      'db-outage': stuck('db-outage', 'save'),
+    })
+    expect(row('db-outage')).toMatchObject({ finding: 'no-recovery', confirmed: true })
+  })
+})
+
+it('all members run if their group could not be judged', async () => {
+  const { ran } = await checked({ [GROUP]: { notShown: 'it was weaker' } })
+  expect(ran(/^(db|cache)-dead-connections/)).toEqual(['db-dead-connections', MEMBER])
+})
+
+describe('when all services restart', () => {
+  it('one that exits starts without each of its dependencies in turn', async () => {
+    const exits = { values: { exits: 1 }, places: ['api'] }
+    const { ran, row } = await checked({ 'all-restart': exits, 'api-starts-without-db': exits })
+    expect(ran(/starts-without/)).toEqual(['api-starts-without-db', 'api-starts-without-cache'])
+    expect([row('all-restart').state, row('api-starts-without-db').confirmed]).toEqual(['nothing-new', true])
+  })
+
+  it.each([
+    ['in the group', { 'all-restart': { backMs: 3_000 } }, []],
+    [
+      'by its own crash if the group has a finding',
+      { 'all-restart': { values: { exits: 1 }, places: ['api'] }, 'edge-dies': { backMs: 3_000 } },
+      ['edge-dies'],
+    ],
+  ])('the only replica that users call is a single point of failure, %s', async (_, drawn, crashes) => {
+    const { ran, result } = await checked(drawn)
+    expect(result.weaknesses!.map(({ id }) => id)).toContain('single-point:edge')
+    expect(ran(/dies/)).toEqual(crashes)
+  })
+})
+
+it.each([
+  [5_000, ['orders-silent']],
+  [300, []],
+])('with a timeout of %i ms, a remedy brings %j', async (ms, ids) => {
+  const sound = factsWith({ calls: { 'edge->api': waiting(ms) } })
+  const timeouts = JSON.parse(
+    JSON.stringify(sound).replaceAll('edge->api', 'gateway->orders').replaceAll('"pay"', '"order"'),
+  )
+  timeouts.links = [timeouts.links[0], ...['gateway->stock', 'orders->stock'].map((link) => ({ link, calls: [] }))]
+  timeouts.requests = [{ ...timeouts.requests[0], to: 'gateway', calls: timeouts.requests[0].calls.slice(0, 1) }]
+  const { variants } = await checkedUp('shop', (id) => (id === 'timeouts' ? { more: { timeouts } } : undefined))
+  expect(variants.filter((id) => /^(orders|stock)-silent/.test(id))).toEqual(ids)
+})
