@@ -1,7 +1,7 @@
 /** Passes a finding of a group on to its followers: the members that its run has pointed at. */
 import { message } from '@shared/languages/message'
 import { needOf } from './confirmation'
-import { countsOf, type FollowingRun, isFresh, missedMetrics } from './findings'
+import { countsOf, type FollowingRun, isConfirmed, isFresh, missedMetrics } from './findings'
 import { noticedIn } from './sentences'
 import type { RowProgress } from './variants'
 
@@ -19,7 +19,10 @@ const follows = (row: RowProgress, group: RowProgress): boolean =>
 
 function asFollower(row: RowProgress, rows: readonly RowProgress[]): RowProgress {
   const group = rows.find((one) => follows(row, one))
-  if (group === undefined || countsOf(row.runs).length === 0) return row
+  if (group === undefined) return row
+  // It runs at once and on a fresh system, so that one run is enough. What the records show needs no fresh one.
+  const isOpen = countsOf(group.runs).some((count) => !isConfirmed(count))
+  if (row.runs.length === 0) return isOpen && row.need === 'first' ? { ...row, need: 'follow-up' } : row
   const missedByGroup = group.runs.flatMap(missedMetrics)
   const runs = row.runs.map((run): FollowingRun => (isFresh(run) ? { ...run, missedByGroup } : run))
   return { ...row, runs, need: needOf(runs) && row.need }

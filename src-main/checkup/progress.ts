@@ -177,7 +177,9 @@ function unlessKnown(row: RowProgress, rows: readonly RowProgress[]): RowProgres
   const isBuiltOn = after === undefined || rows.some(({ experiment }) => experiment.after?.includes(id))
   const isDispensable = row.need === 'follow-up' || (row.need === 'confirmation' && !isBuiltOn)
   const underLoad = rows.filter((one) => !isOneAtATime(one.experiment))
-  return isDispensable && isConfirmedElsewhere(row, underLoad) ? { ...row, need: null, isKnown: true } : row
+  return isDispensable && row.runs.length > 0 && isConfirmedElsewhere(row, underLoad)
+    ? { ...row, need: null, isKnown: true }
+    : row
 }
 
 type Context = Sources & { seen: EarlierResults; probe: string | undefined }

@@ -1,7 +1,6 @@
 /** What single requests have shown about links and requests. The experiments under load are chosen and sized by it. */
 import { endsOf } from '@shared/run/figures/impact'
 import type { CallTimeouts, Reaction, Timeouts } from '@shared/timeouts/timeouts'
-import { hasDamaged } from '../facts/fact'
 import { PAUSED_CALLS_MAX } from '../facts/retries'
 import { isBystander, usersOfLink } from '../facts/uses'
 import { inUse, linkIn } from './earlier'
@@ -38,7 +37,7 @@ export function timeoutMsOn(link: string, facts: Facts): number | null {
 export const breaksDown = (link: string, failure: 'reset' | 'error' | 'silence', facts: Facts): boolean =>
   callsOn(link, facts).some(
     ({ after: { [failure]: reaction }, reconnect }) =>
-      (reaction && hasDamaged(reaction)) || (failure === 'reset' && reconnect?.is_seen === false),
+      (reaction?.exited ?? reaction?.lasts) !== undefined || (failure === 'reset' && reconnect?.is_seen === false),
   )
 
 /** Whether the caller was seen to open connection after connection for one call. */

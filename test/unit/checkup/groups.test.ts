@@ -93,9 +93,9 @@ describe('when all services restart', () => {
 })
 
 it.each([
-  [5_000, ['orders-silent']],
+  [null, ['orders-silent']],
   [300, []],
-])('with a timeout of %i ms, a remedy brings %j', async (ms, ids) => {
+])('with a timeout of %s ms, a remedy brings %j', async (ms, ids) => {
   const sound = factsWith({ calls: { 'edge->api': waiting(ms) } })
   const timeouts = JSON.parse(
     JSON.stringify(sound).replaceAll('edge->api', 'gateway->orders').replaceAll('"pay"', '"order"'),

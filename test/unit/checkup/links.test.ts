@@ -46,7 +46,7 @@ it('a sound system gets a load only for what needs a crowd or time', () =>
   ]))
 
 it('every experiment can be named, whatever earlier runs have shown', () => {
-  const idsAfter = (seen?: EarlierResults) => batteryOf(plan, seen).map(({ id }) => id)
+  const idsAfter = (seen?: EarlierResults) => batteryOf(plan, seen).flatMap(({ id, members }) => (members ? [] : id))
   const broken = paying({ after: { reset: LASTS } }, { runs: { spike: STUCK, 'db-restarts': STUCK } })
   for (const shown of [{}, UNMEASURED, broken]) expect(idsAfter(seenWith(shown))).toEqual(idsAfter())
 })

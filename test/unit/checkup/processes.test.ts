@@ -138,7 +138,8 @@ it.each([
   ['queue-restarts', 'exits.final', 1, 1],
 ])('in %s, %s of %i is confirmed after %i runs', async (id, metric, value, runs) => {
   const drawn = { values: { [metric]: value }, places: ['store1'] }
-  const { row, result } = await checkedUp(SYSTEM, (own) => (own === id ? drawn : undefined), { only: [id] })
+  const flawless = { more: { requests: control.requests } }
+  const { row, result } = await checkedUp(SYSTEM, (own) => (own === id ? drawn : flawless), { only: [id] })
   expect(row(id)).toMatchObject({ confirmed: true, runs: { length: runs } })
   expect(result.weaknesses!.map(({ confirmed }) => confirmed)).toEqual([true])
 })
