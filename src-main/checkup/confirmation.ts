@@ -2,7 +2,16 @@
 import { isDisturbed } from '@shared/run/evidence'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { FindingKind } from '@shared/vocabulary/checkup'
-import { CONFIRMATIONS, type Count, countsOf, isClean, isConfirmed, isRepeated, isUnexercised } from './findings'
+import {
+  CONFIRMATIONS,
+  type Count,
+  countsOf,
+  isClean,
+  isConfirmed,
+  isRepeated,
+  isUnexercised,
+  missedFor,
+} from './findings'
 import { judgedFault } from './judged'
 
 /** A finding gets three runs to show twice. */
@@ -32,12 +41,17 @@ export function needOf(
   if (runs.length >= ROUNDS) return null
   const counts = countsOf(runs)
   if (counts.length === 0) return needWithoutFinding(runs)
-  const isSettled = (count: Count): boolean => (hasRemedy(count.finding) ? isRepeated(count) : isConfirmed(count))
+  const isSettled = (count: Count): boolean =>
+    hasRemedy(count.finding) || hasStartErrors(count) ? isRepeated(count) : isConfirmed(count)
   const open = counts.filter((count) => !isSettled(count) && count.of < CHANCES)
   if (open.some(({ of }) => of < CONFIRMATIONS)) return 'confirmation'
   // Beside a confirmed finding, service that is degraded only now and then is not worth a run.
   return open.some(({ finding }) => finding !== 'degraded' || !counts.some(isConfirmed)) ? 'follow-up' : null
 }
+
+/** A bad stop is on record, but a bad start in the same deployment is another weakness, which chance can cause. */
+const hasStartErrors = ({ seen, finding }: Count): boolean =>
+  seen.some((run) => missedFor(run, finding).some(({ metric }) => metric === 'startup.errors'))
 
 function needWithoutFinding(runs: readonly StudyRun[]): Need | null {
   if (runs.some((run) => isClean(run) || isUnexercised(run))) return null

@@ -144,6 +144,12 @@ it.each([
   expect(result.weaknesses!.map(({ confirmed }) => confirmed)).toEqual([true])
 })
 
+it('a deployment with a bad stop and a bad start gets a second run, and names both', async () => {
+  const drawn = { values: { 'shutdown.dropped': 900, 'startup.errors': 900 }, places: ['store1'] }
+  const { result } = await checkedUp(SYSTEM, (id) => (id === 'store-deploy' ? drawn : {}), { only: ['store-deploy'] })
+  expect(result.weaknesses!.map(({ id }) => id).toSorted()).toEqual(['no-drain:store', 'ready-too-early:store'])
+})
+
 it('a run that something has disturbed proves no kill', async () => {
   const drawn = { values: { 'shutdown.killed': 1 }, places: ['store1'], valid: false }
   const draw = (id: string, round: number) => (id === 'store-deploy' && round === 0 ? drawn : undefined)
