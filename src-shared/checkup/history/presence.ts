@@ -43,7 +43,7 @@ export function matchesOf(weakness: Weakness, own: Checkup, { weaknesses: others
   if (exact.length > 0) return exact
   const siblings = own.weaknesses ?? []
   const namesIt = (a: Weakness, withA: readonly Weakness[], b: Weakness, withB: readonly Weakness[]): boolean =>
-    a.other_ids?.includes(b.id) || formerIdAmong(idsOf(withB), a, withA) === b.id
+    (a.other_ids?.includes(b.id) && !areDistinct(a, b)) || formerIdAmong(idsOf(withB), a, withA) === b.id
   // Two links can share the id `*->db`, so only a shared fault of a search makes a match.
   const sharesFault = (one: Weakness): boolean =>
     one.retest?.kind === 'call-by-call' && (one.other_ids ?? []).some((id) => weakness.other_ids?.includes(id))
@@ -54,6 +54,10 @@ export function matchesOf(weakness: Weakness, own: Checkup, { weaknesses: others
   )
   return named.length > 0 ? named : candidates.filter((one) => sharesFault(one) && !idsOf(siblings).includes(one.id))
 }
+
+/** A load can take a storm of retries for a long wait, so a storm has that id too. Single requests tell them apart. */
+const areDistinct = (a: Weakness, b: Weakness): boolean =>
+  a.kind !== b.kind && a.retest?.kind === 'timeouts' && b.retest?.kind === 'timeouts'
 
 const idsOf = (weaknesses: readonly Weakness[]): string[] => weaknesses.map(({ id }) => id)
 

@@ -7,14 +7,19 @@ import type { WeaknessList } from '@shared/checkup/history/history'
 import { emptySandbox } from './command-line'
 
 const sandbox = emptySandbox()
-const ID = 'long-wait:web->stock'
+const ID = 'retry-storm:web->stock'
+const ONE_CALL = "return await call('GET', `${STOCK}/items`, 1_000)"
+const withRetries = (count: number): string => `for (let left = ${count}; ; left--) {
+  const status = await call('GET', STOCK + '/items', 300)
+  if (status !== 503 || left === 0) return status
+}`
 
-it('a missing timeout is still there until the code has one', { timeout: 240_000 }, async () => {
+it('a storm of retries is still there until the code stops it', { timeout: 240_000 }, async () => {
   for (const file of ['kiosk/stock.yaml', 'kiosk/web.mjs', 'post-office/common.mjs'])
     cpSync(join(import.meta.dirname, '../../services', file), join(sandbox.dir, file))
   const [system, web] = ['stock.yaml', 'web.mjs'].map((name) => join(sandbox.dir, 'kiosk', name)) as [string, string]
-  const sound = readFileSync(web, 'utf8')
-  writeFileSync(web, sound.replace('/items`, 1_000', '/items`, 3_600_000'))
+  const original = readFileSync(web, 'utf8')
+  writeFileSync(web, original.replace(ONE_CALL, withRetries(20)))
   const listed = async () =>
     (JSON.parse((await sandbox.call('checkup', system, '--weaknesses', '--json')).stdout) as WeaknessList).weaknesses
 
@@ -28,7 +33,7 @@ it('a missing timeout is still there until the code has one', { timeout: 240_000
   expect(earlier).toMatchObject([{ id: ID, answer: 'still-there', sentence: weaknesses![0]!.sentence }])
   expect(new Set(rows.flatMap(({ runs }) => runs)).size).toBe(1)
 
-  writeFileSync(web, sound)
+  writeFileSync(web, original.replace(ONE_CALL, withRetries(0)))
   const gone = await sandbox.run('checkup', system, '--trust', '--again')
   expect(gone, gone.stdout + gone.stderr).toMatchObject({ code: 0, stdout: expect.stringMatching(/^\nGONE: /) })
   expect(await listed()).toMatchObject([{ number: 1, id: ID, state: 'gone', last_seen: { checkup } }])

@@ -174,6 +174,11 @@ describe('the list', () => {
     expect(statesOf(...renamed)).toEqual({ [TWICE.id]: 'open' })
   })
 
+  it('keeps two facts apart that only a load would confuse', () => {
+    const storm = fromFacts('retry-storm', 'web->pay', { other_ids: [WAIT.id] })
+    expect(statesOf(checkupWith([storm]), checkupWith([WAIT]))).toEqual({ [WAIT.id]: 'open', [storm.id]: 'gone' })
+  })
+
   it('marks what the description accepts today, also if no check-up has examined it since', () => {
     const checkups = [checkupWith([{ ...STUCK, accepted: 'earlier' }, WAIT])]
     const list = trackWeaknesses(checkups, [{ weakness: WAIT.id, because: 'ticket 12' }])
