@@ -108,15 +108,16 @@ const restartedIn = ({ faults: [first] }: EffectFinding): string | null => resta
 
 /** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
 function weaknessOf(row: CheckupRow, found: EffectFinding): Weakness {
-  const { kind, faults, also, headline, remedy, request, also_in: others = [] } = found
+  const { kind, faults, also, headline, condition, evidence, remedy, request, also_in: others = [] } = found
   const shortIdOf = ([first]: readonly BrokenCall[]): string => `${SYMPTOMS[kind]}:${request}:${first!.link}`
   const idOf = (some: readonly BrokenCall[]): string =>
     `${shortIdOf(some)}:${some.map((one) => placeOf(one, some[0]!.link)).join('+')}`
   const formerId = shortIdOf(faults)
-  const { finding, confirmed, sentence, run } = row.findings[0]!
+  const { finding, confirmed, run } = row.findings[0]!
+  const doubt = found.by_repeat ? 'by-repeat' : found.certainty === 'risk' ? 'risk' : null
   return {
     ...{ id: idOf(faults), former_id: formerId, ...(also.length > 0 && { other_ids: also.map(idOf) }) },
-    ...{ kind: finding, title: headline, sentence, advice: remedy },
+    ...{ kind: finding, title: say.title(headline, condition), sentence: evidence, advice: remedy, ...(doubt && { doubt }) },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
     ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },
     ...(found.logged && { logged: found.logged }),

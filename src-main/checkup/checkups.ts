@@ -7,6 +7,7 @@ import { type Checkup, type CheckupEntry, type CheckupSubject, isSelected } from
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import type { StudyHeader, StudyRuns } from '@shared/run/studies/study'
+import { nearestWord } from '@shared/yaml/nearest'
 import { parse } from 'yaml'
 import { basePlan } from './base-plan'
 import { batteryOf } from './battery'
@@ -53,7 +54,8 @@ function refuseIdlePattern(examined: Examined): void {
   const idle = examined.subject.only.find((pattern) => !ids.some((id) => isSelected(id, pattern)))
   if (idle === undefined) return
   const needsGrpc = idsOf(withProtocolFor(examined, () => true)).some((id) => isSelected(id, idle))
-  const known = errors.experiments(ids)
+  const near = nearestWord(idle, [...new Set([...ids, ...ids.flatMap((id) => id.split('-'))])])
+  const known = message.grammar.sentences([...(near === null ? [] : [message.usage.didYouMean(near)]), errors.experiments(ids)])
   const remedy = needsGrpc ? message.grammar.sentences([known, errors.ifGrpc]) : known
   throw new FaultlineError('usage', errors.nothingSelected(idle), remedy)
 }

@@ -1,10 +1,12 @@
 /** Writes the result of a check-up from its runs so far. */
 import { withAccepted } from '@shared/checkup/accepted'
 import { type Checkup, type CheckupRow, isAmong } from '@shared/checkup/checkup'
+import { byHarm } from '@shared/checkup/harm'
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { callGraphOf } from '@shared/result/maps/call-graph'
 import { blindSpotsField } from '@shared/run/blind-spots'
+import { isUsable } from '@shared/run/evidence'
 import type { StudyHeader } from '@shared/run/studies/study'
 import { promisesOf } from './base-plan'
 import { blindSpotsIn } from './blind-spots'
@@ -68,7 +70,7 @@ export function resultOf(
     started: header.started,
     end: header.end,
     seconds: header.seconds,
-    ...conclusionOf({ ...judged, rows: counted }, isBroken, schedule.next === null, cut),
+    ...conclusionOf({ ...judged, rows: counted }, isBroken, schedule.next === null, cut, triedWithoutLoad(attempts)),
     ...(cut && { left_out: rows.map(({ id }) => id).filter((id) => cut.leftOut.includes(id)) }),
     promises: promisesIn(state.rows[0]!, basis),
     reaction_ms: state.reactionMs,
@@ -82,6 +84,16 @@ export function resultOf(
     not_examined: [...single.flatMap((one) => one.notExamined), ...diagnosis.not_examined!],
     coverage: coverageOf(basis, state.rows),
     ...judged,
+    weaknesses: judged.weaknesses.toSorted(byHarm),
+  }
+}
+
+/** Counts the links whose calls have failed in turn, and the faults that have hit single calls. */
+function triedWithoutLoad(attempts: readonly ExperimentRuns[]): { links: number; faults: number } {
+  const reports = attempts.flatMap(({ runs }) => runs[0]?.report ?? []).filter(isUsable)
+  return {
+    links: reports.reduce((sum, { timeouts }) => sum + (timeouts?.links.length ?? 0), 0),
+    faults: reports.reduce((sum, { effects }) => sum + (effects?.faults_hit ?? 0), 0),
   }
 }
 

@@ -3,7 +3,8 @@ import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { type BlindSpot, blindSpotsField } from '@shared/run/blind-spots'
 import { acceptsBlindSpot, isFailing } from '@shared/checkup/accepted'
-import { type Checkup, type CheckupRow, type Finding, isJudged, type TriedRemedy } from '@shared/checkup/checkup'
+import { type Checkup, type CheckupRow, type Finding, hasNoLoad, isJudged, type TriedRemedy } from '@shared/checkup/checkup'
+import { listedIn, showsOnlyExpected } from '@shared/checkup/harm'
 import type { NotExamined, Weakness } from '@shared/checkup/weaknesses'
 import type { StudyRun } from '@shared/run/studies/study'
 import { type FindingKind, isSevere, type RowState } from '@shared/vocabulary/checkup'
@@ -166,12 +167,14 @@ function stateOf(run: StudyRun, { demand, kind, onlyReplica, singlePoints }: Exp
 /**
  * @param rows the first one has no fault
  * @param cut the budget that has ended the check-up, and the ids of the rows that it left out; null = none has
+ * @param single what the runs without a load have tried
  */
 export function conclusionOf(
   { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict' | 'blind_spots' | 'accepted'>,
   isControlBroken: boolean,
   isComplete: boolean,
   cut: { budgetMs: number; leftOut: readonly string[] } | null,
+  single: { links: number; faults: number },
 ): Pick<Checkup, 'answer' | 'summary'> {
   const [control, ...others] = rows as [CheckupRow, ...CheckupRow[]]
   const faults = others.filter(({ id }) => !cut?.leftOut.includes(id))
@@ -190,22 +193,41 @@ export function conclusionOf(
     return isComplete
       ? { answer: 'passed', summary: say.summary.onlyControl(control.sentence) }
       : { answer: 'open', summary: say.summary.noRun }
-  const inState = (state: RowState): number => faults.filter((row) => row.state === state).length
   const spots = terms.blind_spots?.filter((spot) => !terms.accepted?.some((entry) => acceptsBlindSpot(entry, spot)))
-  const hasDoubts = inState('unknown') > 0 || (terms.strict && spots?.some(leavesUnverified))
+  const hasDoubts = faults.some(({ state }) => state === 'unknown') || (terms.strict && spots?.some(leavesUnverified))
   const isOpen = !isComplete || severe.length > 0 || hasDoubts || !faults.some(isJudged)
-  const found = Map.groupBy(
-    faults.filter(({ confirmed }) => confirmed),
-    ({ finding }) => finding!,
-  )
-  const tally = say.summary.tally({
-    faults: faults.length,
-    states: Object.fromEntries(faults.map(({ state }) => [state, inState(state)])),
-    found: Object.fromEntries([...found].map(([finding, own]) => [finding, own.length])),
-    unconfirmed: faults.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
-  })
+  const tallies = talliesOf(faults, terms.weaknesses ?? [], single)
   return {
     answer: hasFailed ? 'failed' : isOpen ? 'open' : 'passed',
-    summary: cutShort ? message.grammar.sentences([tally, cutShort]) : tally,
+    summary: message.grammar.sentences([...tallies, ...(cutShort ? [cutShort] : [])]),
   }
+}
+
+/** The runs without a load have a row for each weakness, and not for each fault. So they are counted apart. */
+function talliesOf(
+  faults: readonly CheckupRow[],
+  weaknesses: Weakness[],
+  single: Parameters<typeof conclusionOf>[4],
+): Text[] {
+  const isApart = single.links + single.faults > 0
+  const apart = isApart ? faults.filter(hasNoLoad) : []
+  const counted = faults.filter((row) => !apart.includes(row))
+  const shown = listedIn({ weaknesses }).filter(({ shown_by }) =>
+    shown_by.some(({ row }) => apart.some(({ id }) => id === row)),
+  )
+  const own = counted.filter((row) => !showsOnlyExpected(row, weaknesses))
+  const countBy = (some: CheckupRow[], keyOf: (row: CheckupRow) => string): Record<string, number> =>
+    Object.fromEntries([...Map.groupBy(some, keyOf)].map(([key, alike]) => [key, alike.length]))
+  const tally = say.summary.tally({
+    faults: counted.length,
+    states: countBy(own, ({ state }) => state),
+    found: countBy(own.filter(({ confirmed }) => confirmed), ({ finding }) => finding!),
+    unconfirmed: own.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
+    expected: counted.length - own.length,
+    isBesideOthers: apart.length > 0,
+  })
+  return [
+    ...(apart.length > 0 ? [message.checkupCalls.tally(single.links, single.faults, shown.length)] : []),
+    ...(counted.length > 0 ? [tally] : []),
+  ]
 }

@@ -151,7 +151,8 @@ export class Progress {
         this.tell(atMs, this.story.requests(bin), roughTimeOf(atMs))
       }
     this.flush(nowMs - SORTING_MS)
-    const isShown = process.stderr.isTTY || this.detail !== 'none'
+    // A run without a load can take minutes, so a log shows its steps even among other runs.
+    const isShown = process.stderr.isTTY || this.detail !== 'none' || !frame.capabilities.includes('load')
     if (isShown && nowMs >= 0 && !ended && phase !== 'cleanup')
       this.status.show([...this.ofStudy, statusOf(frame)].join('  '))
   }

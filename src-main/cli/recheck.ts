@@ -2,6 +2,7 @@
 import { resolve } from 'node:path'
 import type { Checkup } from '@shared/checkup/checkup'
 import { recheckCommand } from '@shared/checkup/document/earlier'
+import { listedIn } from '@shared/checkup/harm'
 import type { KnownWeakness, WeaknessList } from '@shared/checkup/history/history'
 import type { Tracked } from '@shared/checkup/history/list'
 import { isFileReference } from '@shared/descriptions/in-plan'
@@ -97,9 +98,10 @@ export const summaryOfRecheck = ({ parts: [first], ...rest }: Document): string 
   summaryOfDocument({ ...rest, parts: [{ ...first!, sections: first!.sections.slice(0, 1) }] })
 
 /** Names the command for a recheck, if the system has something open. */
-export function noteRecheck({ subject, weaknesses = [], earlier = [] }: Checkup, out: Output): void {
-  const isOpen = weaknesses.some(({ accepted, is_expected }) => accepted === undefined && !is_expected)
-  if (isOpen || earlier.some(({ answer }) => answer === 'unknown')) out.line(say.verb.hint(commandFor(subject)))
+export function recheckHints(checkup: Checkup): string[] {
+  const { subject, earlier = [] } = checkup
+  const isOpen = listedIn(checkup).some(({ accepted }) => accepted === undefined)
+  return isOpen || earlier.some(({ answer }) => answer === 'unknown') ? [say.verb.hint(commandFor(subject))] : []
 }
 
 const commandFor = ({ system, set }: ChosenSystem): string =>

@@ -4,6 +4,7 @@ import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import { summaryOf } from '@shared/result/outcome'
 import { duration } from '@shared/result/words/numbers'
+import type { LiveFrame } from '@shared/run/live'
 import type { StudyProgress, StudyRun } from '@shared/run/studies/study'
 import type { RunListener } from '../studies/run-study'
 import type { Study, StudyListener } from '../studies/study'
@@ -30,6 +31,8 @@ interface Display<Result> {
   /** the result so far in a few words, for the status line */
   detail?: (result: Result) => string
   news?: (result: Result) => News[]
+  /** lines about the run in progress. Each is printed once, and not again as news */
+  live?: (frame: LiveFrame) => string[]
   /** the line for a run that has ended; by default, its verdict */
   ended?: (run: StudyRun, number: number, of: number) => string
 }
@@ -40,16 +43,24 @@ interface Display<Result> {
  */
 export async function performStudy<Result extends object>(
   create: (listener: StudyListener<Result> & RunListener) => Study<Result>,
-  { plan, print, isVerbose, detail, news, ended = verdictLine }: Display<Result>,
+  { plan, print, isVerbose, detail, news, live, ended = verdictLine }: Display<Result>,
 ): Promise<Study<Result>> {
   using progress = new Progress(print, plan, isVerbose ? 'log' : 'none')
   const told = new Set<string>()
+  const toldLive = new Set<string>()
   const study: Study<Result> = create({
     ...progress.listener,
+    onFrame(frame) {
+      for (const line of live?.(frame) ?? []) {
+        if (!toldLive.has(line)) progress.line(line)
+        toldLive.add(line)
+      }
+      progress.listener.onFrame(frame)
+    },
     onNote: (text) => note(translated(text)),
     onProgress(now, result) {
       for (const { key, line } of news?.(result) ?? []) {
-        if (!told.has(key)) progress.line(line)
+        if (!told.has(key) && !toldLive.has(line)) progress.line(line)
         told.add(key)
       }
       if (now.step !== 'ended') progress.study([statusOf(now), detail?.(result) ?? ''].join('  ').trim())

@@ -2,7 +2,7 @@
 import { homedir } from 'node:os'
 import { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
-import { weaknessesOf } from '@shared/checkup/document/weaknesses'
+import { weaknessesOf } from '@shared/checkup/harm'
 import type { Weakness } from '@shared/checkup/weaknesses'
 import { drillOfWeakness, type WeaknessDrill } from '../checkup/drill'
 import type { Store } from '../store/store'

@@ -1,6 +1,6 @@
-/** Writes the files of a check-up: `checkup.json`, the report, and the plan and the film of each finding. */
+/** Writes the files of a check-up: `checkup.json`, the report, and the plans and films of its findings. */
 import { filesOfRow } from '@shared/checkup/document/rows'
-import type { Checkup } from '@shared/checkup/checkup'
+import { type Checkup, hasNoLoad } from '@shared/checkup/checkup'
 import { writeFiles } from '../files/write'
 import { checkupPage, type ModelOf } from './checkup-page'
 import { textFormats } from './formats'
@@ -21,7 +21,9 @@ export async function saveCheckup(checkup: Checkup, dir: string, modelOf: ModelO
   }
   for (const row of checkup.rows.filter(({ state }) => state === 'found')) {
     if (row.plan !== null) files[filesOfRow(row).plan] = row.plan
-    files[filesOfRow(row).film] = textFormats.film(await modelOf(row.findings[0]!.run))
+    // A run without a load has no film, and its findings share its report.
+    const page = hasNoLoad(row) ? `${row.experiment}.html` : filesOfRow(row).film
+    files[page] ??= textFormats.film(await modelOf(row.findings[0]!.run))
   }
   return writeFiles(dir, 'result', files, { removesOthers: true })
 }

@@ -83,6 +83,8 @@ export interface EffectFinding {
   request: string
   /** `fact`: seen in the data or in the answer. `risk`: it may be harmless, and `evidence` says why */
   certainty: 'fact' | 'risk'
+  /** present if it is done twice only because the user repeats a request that has no key */
+  by_repeat?: true
   /** the first words of the sentence, shown in bold: "order is done twice" */
   headline: Text
   /** the rest of that sentence: "if the answer to POST /charges is lost." */

@@ -61,6 +61,10 @@ export const isJudged = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
 export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
   state === 'found' || state === 'single-point'
 
+/** Whether the row comes from the timeouts or from call by call, which send one request at a time. */
+export const hasNoLoad = ({ fault, experiment = fault }: Pick<CheckupRow, 'fault'> & { experiment?: string | null }): boolean =>
+  experiment === 'timeouts' || experiment === 'call-by-call'
+
 /** One experiment of the battery. */
 export interface CheckupRow {
   id: string
@@ -126,7 +130,7 @@ export interface Checkup extends WithBlindSpots {
   unused_links?: string[]
   /** `promises.needs` as declared, with the services that `matrix` shows as needed; absent = it lacks none */
   likely_needs?: Record<string, string[]>
-  /** the worst first; absent in the results of earlier versions */
+  /** in the order of `byHarm`; absent in the results of earlier versions */
   weaknesses?: Weakness[]
   /** who calls whom; absent for a cluster, and in the results of earlier versions */
   graph?: CallGraph

@@ -26,6 +26,8 @@ export interface Weakness {
   finding: FindingKind | null
   /** whether a row has confirmed that symptom */
   confirmed: boolean
+  /** `risk`: it may be harmless. `by-repeat`: only the user's repeat of a request without a key does it. Absent = neither */
+  doubt?: 'risk' | 'by-repeat'
   /** the findings that it explains, the worst first. Each finding of a row belongs to at least one weakness */
   shown_by: { row: string; finding: FindingKind | null }[]
   /** the run that the sentence describes */

@@ -49,6 +49,10 @@ export const STATES = [
 ] as const
 export type RowState = (typeof STATES)[number]
 
+/** The groups in the list of weaknesses, the worst first. */
+export const HARMS = ['data', 'recovery', 'failures', 'other'] as const
+export type Harm = (typeof HARMS)[number]
+
 /** The causes that a check-up can name. The ids of weaknesses begin with them, so they never change. */
 export const CAUSES = [
   'no-start',

@@ -51,11 +51,12 @@ export function findingsOf({ requests }: Survey): (EffectFinding | EffectQuestio
 }
 
 /** Most requests without a key are done twice if the user sends them twice, so that comes after all other findings. */
-function rankOf({ request, results }: Bug): number {
+const rankOf = (bug: Bug): number =>
+  isByRepeatOnly(bug) ? FINDING_KINDS.length : FINDING_KINDS.indexOf(bug.results[0]!.suspicion.kind)
+
+function isByRepeatOnly({ request, results }: Bug): boolean {
   const { kind, isByRepeat } = results[0]!.suspicion
   return kind === 'done-twice' && isByRepeat && !request.isIdempotent
-    ? FINDING_KINDS.length
-    : FINDING_KINDS.indexOf(kind)
 }
 
 /** Requests that get the same wrong answer for the same fault share its code, such as the check of a login. */
@@ -79,6 +80,7 @@ function findingOf(id: string, { request, results }: Bug, alsoIn: string[]): Eff
     kind,
     request: request.name,
     certainty: isRisk ? 'risk' : 'fact',
+    ...(isByRepeatOnly({ request, results }) && { by_repeat: true }),
     ...sentencesOf({ results, doubts, isRisk, alsoIn }, footprint),
     faults,
     also: request.trials.flatMap((one) =>

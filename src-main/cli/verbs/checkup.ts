@@ -3,14 +3,12 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeCheckup, roughTime } from '@shared/checkup/document/checkup'
-import { verdictOf } from '@shared/checkup/document/weaknesses'
+import { isExpected } from '@shared/checkup/harm'
 import { localTime } from '@shared/result/words/numbers'
-import { isDisturbed } from '@shared/run/evidence'
 import type { Checkup } from '@shared/checkup/checkup'
-import type { StudyRun } from '@shared/run/studies/study'
-import { leavesUnverified } from '../../checkup/blind-spots'
+import { batteryOf } from '../../checkup/battery'
 import type { Examined } from '../../checkup/design'
-import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../../checkup/findings'
+import { TIMEOUTS_ID } from '../../checkup/experiments/experiment'
 import { Archive } from '../../run/archive/archive'
 import {
   checkupPlanText,
@@ -29,23 +27,25 @@ import type { ModelOf } from '../../report/checkup-page'
 import { renderCheckup } from '../../report/formats'
 import { CHECKUP_FILES, saveCheckup } from '../../report/save-checkup'
 import { EXIT } from '../../setup/exit-codes.mjs'
+import type { Store } from '../../store/store'
+import { checkupProgress } from '../checkup-progress'
+import { checkupSummary } from '../checkup-summary'
 import { exporter, exportOptions } from '../export'
 import { aligned } from '../layout'
 import { flag, optional, repeatable, words } from '../options'
 import { note, type Output } from '../output'
 import { verboseOption } from '../progress'
-import { noteUnknownLinks, referenceOf, displayPath, systemNamed } from '../projects'
+import { noteUnknownLinks, referenceOf, systemNamed } from '../projects'
 import { readySystem } from '../ready-system'
-import { checkRecheckOptions, listWeaknesses, noteRecheck, summaryOfRecheck, weaknessesToRecheck } from '../recheck'
-import { type News, performStudy } from '../studying'
-import { linesOf, summaryOfDocument } from '../summary'
+import { checkRecheckOptions, listWeaknesses, recheckHints, summaryOfRecheck, weaknessesToRecheck } from '../recheck'
+import { performStudy } from '../studying'
 import { trustOption, trustSystemOf } from '../trust'
 import { takeTurn, waitOption } from '../turn'
 import { listOf, path, text as anyText, timeLimit } from '../values'
 import { verb } from '../verb'
 
-const { verb: say, page, screen } = texts.checkups
-const { progress, weakness, options: help } = texts.checkupReport
+const { verb: say, screen } = texts.checkups
+const { terminal, options: help } = texts.checkupReport
 
 interface Exported {
   result: Checkup
@@ -104,24 +104,16 @@ export const checkup = verb({
           data,
           isNew: options.new,
         }),
-      { plan: examined.plan, print: note, isVerbose: options.verbose, ended: lineOf, detail: soFar, news: newsOf },
+      { plan: examined.plan, print: note, isVerbose: options.verbose, ...checkupProgress },
     )
     const dir = options.out ?? join(data.runs, id)
-    const document = describeCheckup(result, { pathOf: (file) => displayPath(join(dir, file)) })
-    out.line(asked ? summaryOfRecheck(document) : summaryOfDocument(document))
     const modelOf: ModelOf = (run) => archive.model(run)
-    const saved = await saveCheckup(result, dir, modelOf)
+    const [json, report] = await saveCheckup(result, dir, modelOf)
     const exported = await exportTo({ result, modelOf }, result.title, id, dir)
-    for (const file of [...saved.slice(0, CHECKUP_FILES.length), ...exported]) out.line(file)
+    const files = [...(options.out === undefined ? [] : [json!]), ...exported, terminal.report(report!)]
+    if (asked) out.line([summaryOfRecheck(describeCheckup(result)), ...files].join('\n'))
+    else out.line(checkupSummary(result, [...files, ...nextCommands(result, store)]))
     out.document(result)
-    if (asked) return exitOf(result)
-    const playable = findingDrills(store, id).findIndex((one) => 'text' in one)
-    if (playable >= 0) out.line(`\n${texts.ownDrills.finding.hint(id, playable + 1)}`)
-    noteRecheck(result, out)
-    // The first page can be longer than the terminal.
-    if (result.weaknesses?.length) out.line(`\n${linesOf(verdictOf(result))[0]}`)
-    if (result.end === 'CANCELED') note(say.continue)
-    if (result.left_out) note(help.largerBudget)
     return exitOf(result)
   },
 })
@@ -129,42 +121,26 @@ export const checkup = verb({
 const exitOf = ({ end, answer }: Checkup): number =>
   end === 'CANCELED' ? EXIT.canceled : { passed: EXIT.held, failed: EXIT.notHeld, open: EXIT.inconclusive }[answer]
 
-function soFar({ weaknesses = [] }: Checkup): string {
-  const count = weaknesses.filter(({ confirmed, accepted }) => confirmed && accepted === undefined).length
-  return count === 0 ? '' : progress.soFar(count)
-}
-
-/** A weakness is told when it first shows, and again when it is confirmed. */
-function newsOf({ weaknesses = [] }: Checkup): News[] {
-  return weaknesses.map(({ id, title, confirmed, accepted }) => {
-    const name =
-      accepted === undefined ? translated(title) : texts.grammar.noted(translated(title), weakness.isAccepted)
-    return { key: `${id} ${confirmed}`, line: (confirmed ? progress.found : progress.suspected)(name) }
-  })
-}
-
-function lineOf(run: StudyRun, number: number, of: number): string {
-  return say.ran(number, of, run.variant, inShort(run))
-}
-
-function inShort(run: StudyRun): string {
-  const { effects } = run.report
-  if (effects) return texts.checkupCalls.ran(effects.faults_hit, effects.findings.length)
-  const findings = countsOf([run]).map(({ finding }) => page.findings[finding])
-  if (findings.length > 0) return texts.grammar.series(findings)
-  if (isClean(run)) {
-    const state = run.report.blind_spots?.some(leavesUnverified) ? 'unverified' : 'survived'
-    return run.report.faults.length === 0 ? page.works : wasNoticed(run) ? say.noticed : page.states[state]
-  }
-  if (isUnexercised(run)) return translated(doubtOf(run))
-  return texts.grammar.noted(isDisturbed(run.report) ? say.disturbed : page.states.unknown, translated(doubtOf(run)))
+function nextCommands(result: Checkup, store: Store): string[] {
+  const { checkup: id, end, left_out } = result
+  const playable = findingDrills(store, id).findIndex((one) => 'text' in one && !isExpected(one.weakness))
+  return [
+    terminal.show(id),
+    ...(playable >= 0 ? [texts.ownDrills.finding.hint(id, playable + 1)] : []),
+    ...recheckHints(result),
+    ...(end === 'CANCELED' ? [say.continue] : []),
+    ...(left_out ? [help.largerBudget] : []),
+  ]
 }
 
 function listExperiments(examined: Examined, out: Output): void {
   const { experiments, durationMs, expectedMs } = previewCheckup(examined)
+  const battery = batteryOf(examined.plan)
+  const isDefault = examined.subject.only.length === 0 && !examined.subject.again
   out.line(aligned(experiments.map(({ id, name }) => [id, translated(name)])).join('\n'))
   out.line(`\n${screen.about(experiments.length, roughTime(expectedMs))}`)
-  out.line(help.order)
+  out.line(experiments.some(({ id }) => id === TIMEOUTS_ID) && isDefault ? help.decided : help.order)
+  if (isDefault && battery.some(({ onlyIfNamed }) => onlyIfNamed)) out.line(help.fewOf(battery.length))
   const project = projectIn(examined.text, resolve('.'))
   noteUnknownLinks(project)
   if (project?.description.compose!.isSurveyed === false) note(help.guessed)

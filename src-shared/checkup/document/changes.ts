@@ -18,7 +18,7 @@ import {
 } from '../../result/document'
 import { findingRank, FINDINGS } from '../../vocabulary/checkup'
 import { noticedOf, resultOf } from './rows'
-import { symptomOf } from './weaknesses'
+import { symptomOf } from './entries'
 
 const { changes: say, page } = texts.checkups
 const { changes: named, summary } = texts.checkupReport

@@ -5,7 +5,8 @@
  */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Checkup, type CheckupRow, type Finding, isJudged, isWeakness, worstFirst } from '../checkup'
+import { type Checkup, type CheckupRow, type Finding, hasNoLoad, isJudged, isWeakness, worstFirst } from '../checkup'
+import { listedIn, showsOnlyExpected } from '../harm'
 import {
   type Block,
   code,
@@ -15,6 +16,7 @@ import {
   list,
   note,
   partsOf,
+  type RichText,
   type Section,
   section,
   signed,
@@ -24,9 +26,11 @@ import {
 } from '../../result/document'
 import { duration } from '../../result/words/numbers'
 import type { Reliance } from '../../vocabulary/checkup'
+import { acceptingSection } from './accepting'
 import { withEarlier } from './earlier'
+import { expectedSection, type Reach, weaknessSections } from './entries'
 import { detailsOf, tableOf } from './rows'
-import { acceptingSection, BLIND_SPOTS_MAX, overviewOf, type Reach, verdictOf, weaknessSections } from './weaknesses'
+import { BLIND_SPOTS_MAX, overviewOf, verdictOf } from './weaknesses'
 
 const say = texts.checkups.page
 const { summary, matrix: needs, others } = texts.checkupReport
@@ -38,23 +42,16 @@ export const describeCheckup = (checkup: Checkup, reach: Reach = {}): Document =
 
 function describeAlone(checkup: Checkup, reach: Reach): Document {
   const rows = worstFirst(checkup.rows)
-  const found = rows.filter(({ state }) => state === 'found')
-  const runs = rows.flatMap((row) => [
-    ...row.runs,
-    ...(row.long_run ? [row.long_run] : []),
-    ...row.findings.flatMap(remedyRuns),
-  ])
+  // The entry of a weakness says all that a row without a load and without a plan could.
+  const found = rows.filter(
+    (row) =>
+      row.state === 'found' && !showsOnlyExpected(row, checkup.weaknesses) && (row.plan !== null || !hasNoLoad(row)),
+  )
   // Earlier versions named no weaknesses, so their first page has the table of experiments.
   const isEarlier = checkup.weaknesses === undefined
   return {
     title: checkup.title,
-    facts: [
-      ...(checkup.title.endsWith(checkup.system) ? [] : [checkup.system]),
-      ...checkup.subject.set.map((text): Inline => ({ kind: 'code', text })),
-      { kind: 'time', iso: checkup.started },
-      say.took(duration(checkup.seconds * 1_000), new Set(runs).size),
-      checkup.checkup,
-    ],
+    facts: factsAbout(checkup),
     parts: partsOf([
       [
         'summary',
@@ -72,6 +69,7 @@ function describeAlone(checkup: Checkup, reach: Reach): Document {
           ),
           needsOf(checkup),
           ...weaknessSections(checkup, reach),
+          expectedSection(checkup),
           isEarlier ? null : othersOf(rows, checkup),
           notExaminedIn(checkup),
           pastingOf(checkup),
@@ -84,13 +82,29 @@ function describeAlone(checkup: Checkup, reach: Reach): Document {
         [
           isEarlier
             ? null
-            : section('experiments', say.experiments, [tableOf(rows)], { summary: others.count(rows.length) }),
+            : section('experiments', say.experiments, [tableOf(rows, checkup.weaknesses)], { summary: others.count(rows.length) }),
           ...found.map((row) => detailsOf(row, reach.evidenceOf === undefined)),
         ],
       ],
       ['method', say.method, methodOf(checkup)],
     ]),
   }
+}
+
+/** Returns the system, its settings, the start, the time taken, and the id. */
+export function factsAbout({ title, system, subject, started, seconds, rows, checkup }: Checkup): RichText[] {
+  const runs = rows.flatMap((row) => [
+    ...row.runs,
+    ...(row.long_run ? [row.long_run] : []),
+    ...row.findings.flatMap(remedyRuns),
+  ])
+  return [
+    ...(title.endsWith(system) ? [] : [system]),
+    ...subject.set.map(code),
+    { kind: 'time', iso: started },
+    say.took(duration(seconds * 1_000), new Set(runs).size),
+    checkup,
+  ]
 }
 
 /** Returns an estimate, rounded up to ten seconds. */
@@ -139,15 +153,14 @@ function pastingOf({ likely_needs: likely }: Checkup): Section | null {
 
 /** Lists the ids of the experiments without a finding, by their result. Those that were not judged are among the gaps. */
 function othersOf(rows: readonly CheckupRow[], checkup: Checkup): Section {
-  const [control] = checkup.rows
   const byState = Map.groupBy(
-    rows.filter((row) => !isWeakness(row) && row.id !== control?.id && isJudged(row)),
+    rows.filter((row) => !isWeakness(row) && row.fault !== null && isJudged(row)),
     ({ state }) => state as keyof typeof say.states,
   )
   const lists = [...byState].map(
     ([state, own]) => [others.counted(say.states[state], own.length), grammar.series(own.map(({ id }) => id))] as const,
   )
-  const title = rows.some(isWeakness) ? others.title : say.experiments
+  const title = listedIn(checkup).length > 0 ? others.title : say.experiments
   return section('others', title, lists.length === 0 ? [] : [facts(lists), limitOf(checkup)], TITLED)
 }
 
@@ -160,7 +173,7 @@ function notExaminedIn({ not_examined: gaps, unused_links: unused, blind_spots: 
   return section('not-examined', others.notExamined, [items.length > 0 && list(items)], TITLED)
 }
 
-function methodOf({ promises, reaction_ms, fault_ms }: Checkup): Section[] {
+function methodOf({ promises, reaction_ms, fault_ms, rows }: Checkup): Section[] {
   const promised = [
     promises.keeps_writes ? say.keepsWrites : promises.checks ? say.checksHold(promises.checks) : say.dataUnchecked,
     ...(promises.fresh_reads ? [say.freshReads] : []),
@@ -170,8 +183,12 @@ function methodOf({ promises, reaction_ms, fault_ms }: Checkup): Section[] {
   ]
   const length = duration(fault_ms)
   const lengths = reaction_ms ? say.reaction(duration(reaction_ms), length) : say.noReaction(length)
+  const runs = [
+    ...(rows.some(hasNoLoad) ? [say.withoutLoad] : []),
+    ...(rows.every(hasNoLoad) ? [] : [lengths, say.fresh, say.limits]),
+  ]
   return [
     section('promises', say.promises, [list(promised), note(say.change)], { summary: grammar.sentences(promised) }),
-    section('lengths', say.lengths, [list([lengths, say.fresh, say.limits])], { summary: lengths }),
+    section('lengths', say.lengths, [list(runs)], { summary: runs[0] ?? '' }),
   ]
 }

@@ -18,9 +18,10 @@ import {
 import { shellWord } from '../../result/words/shell'
 import type { Presence } from '../../vocabulary/checkup'
 import type { Checkup, CheckupSubject } from '../checkup'
+import { weaknessesOf } from '../harm'
 import type { EarlierWeakness } from '../history/history'
 import { askedIn, isRecheck, metIn } from '../history/recheck'
-import { weaknessesOf, weaknessSectionId } from './weaknesses'
+import { weaknessSectionId } from './entries'
 
 const say = texts.recheck
 

@@ -1,7 +1,9 @@
 /** The experiments of a check-up in its document: a word and a sentence for each, and the runs and plan of each finding. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import type { CheckupRow, CheckupSubject, Finding, TriedRemedy } from '../checkup'
+import { type CheckupRow, type CheckupSubject, type Finding, hasNoLoad, type TriedRemedy } from '../checkup'
+import { showsOnlyExpected } from '../harm'
+import type { Weakness } from '../weaknesses'
 import {
   type Block,
   type Inline,
@@ -53,24 +55,26 @@ export function noticedOf({ findings, sentence }: CheckupRow): string {
 export const preventedBy = ({ remedies }: Finding): string[] =>
   remedies.filter(({ prevents }) => prevents).map((remedy) => say.prevented(settingsOf(remedy)))
 
-export function tableOf(rows: readonly CheckupRow[]): Block {
+export function tableOf(rows: readonly CheckupRow[], weaknesses?: readonly Weakness[]): Block {
   const cells = rows.map((row) => {
     const [worst] = row.findings
-    return [translated(row.name), resultOf(row), worst ? say.seen(worst.seen, worst.of) : '', noticedOf(row)]
+    const result: Inline = showsOnlyExpected(row, weaknesses) ? { kind: 'note', text: say.asExpected } : resultOf(row)
+    return [translated(row.name), result, worst && !hasNoLoad(row) ? say.seen(worst.seen, worst.of) : '', noticedOf(row)]
   })
   return { ...table('experiments', Object.values(say.columns), cells), isMain: true }
 }
 
 /** @param hasRuns the reader can open the runs */
 export function detailsOf(row: CheckupRow, hasRuns: boolean): Section {
-  const findings = row.findings.flatMap(({ finding, sentence, confirmed, seen, of, run, remedies }) => [
-    paragraph([strong(say.findings[finding]), ' · ', translated(sentence)]),
-    list([
-      (confirmed ? say.confirmed : say.unconfirmed)(seen, of),
+  const findings = row.findings.flatMap(({ finding, sentence, confirmed, seen, of, run, remedies }) => {
+    const items = [
+      ...(hasNoLoad(row) ? [] : [(confirmed ? say.confirmed : say.unconfirmed)(seen, of)]),
       ...(hasRuns ? [[say.run, { kind: 'run', id: run }] as const] : []),
       ...remedies.map(remedyText),
-    ]),
-  ])
+    ]
+    const what = paragraph([strong(say.findings[finding]), ' · ', translated(sentence)])
+    return items.length > 0 ? [what, list(items)] : [what]
+  })
   const title = grammar.labelled(say.plan, filesOfRow(row).plan)
   const plan: Block[] = row.plan === null ? [] : [{ kind: 'code', title, text: row.plan.trimEnd() }]
   return section(`finding-${row.id}`, translated(row.name), [...findings, ...plan], { summary: resultOf(row) })

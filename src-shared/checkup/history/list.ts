@@ -1,9 +1,9 @@
 /** Derives the list of a system's weaknesses from its check-ups, and says what a further check-up changes in it. */
 import type { Acceptance } from '../../descriptions/sections/accepted'
-import { findingRank, KNOWN_STATES, type WeaknessKind } from '../../vocabulary/checkup'
+import { KNOWN_STATES } from '../../vocabulary/checkup'
 import { withAccepted } from '../accepted'
 import type { Checkup } from '../checkup'
-import { weaknessesOf } from '../document/weaknesses'
+import { byHarm, isExpected, weaknessesOf } from '../harm'
 import type { Weakness } from '../weaknesses'
 import type { EarlierWeakness, KnownWeakness, Sighting } from './history'
 import { matchesOf, presenceOf } from './presence'
@@ -40,8 +40,7 @@ const withoutReason = ({ accepted: _, ...weakness }: Weakness): Weakness => weak
 
 const byUrgency = (a: KnownWeakness, b: KnownWeakness): number =>
   KNOWN_STATES.indexOf(a.state) - KNOWN_STATES.indexOf(b.state) ||
-  Number(b.weakness.confirmed) - Number(a.weakness.confirmed) ||
-  findingRank(a.weakness.finding) - findingRank(b.weakness.finding) ||
+  byHarm(a.weakness, b.weakness) ||
   (a.number ?? 0) - (b.number ?? 0)
 
 /** Returns the list after a further check-up. */
@@ -93,11 +92,7 @@ function seenAgain(stored: Weakness, checkup: Checkup, earlier: readonly KnownWe
   }
 }
 
-/** Earlier versions didn't mark these. */
-const ALWAYS_EXPECTED: readonly WeaknessKind[] = ['hard-dependency', 'single-point']
-
-const stateOf = ({ is_expected, kind }: Weakness): 'open' | 'expected' =>
-  is_expected || ALWAYS_EXPECTED.includes(kind) ? 'expected' : 'open'
+const stateOf = (weakness: Weakness): 'open' | 'expected' => (isExpected(weakness) ? 'expected' : 'open')
 
 /**
  * Returns what a check-up says about the weaknesses that were asked for, were open, or have changed their state. It

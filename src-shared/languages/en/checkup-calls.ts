@@ -6,6 +6,13 @@ export const checkupCalls = {
   timeouts: 'Each call fails in several ways',
   measured: (links: number, requests: number) =>
     `Calls on ${plural(links, 'link')} were reset, refused and left waiting, for ${plural(requests, 'request')}.`,
+  /** The condition of a finding ends its sentence, and a title has no full stop. */
+  title: (headline: string, condition: string) => `${headline} ${condition.replace(/\.$/, '')}`,
+  tally: (links: number, faults: number, weaknesses: number) =>
+    `Single requests met ${listed([
+      ...(links > 0 ? [`failing calls on ${plural(links, 'link')}`] : []),
+      ...(faults > 0 ? [`${plural(faults, 'fault')} call by call`] : []),
+    ])}, and showed ${weaknesses === 0 ? 'no weakness' : plural(weaknesses, 'weakness', 'weaknesses')}.`,
   ofRequest: (request: string) => `A single call of ${request} fails`,
   ofRestart: (request: string, service: string) => `${service} restarts just after ${request}`,
   dismissed: (request: string, call: string) =>

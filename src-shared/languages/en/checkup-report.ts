@@ -1,5 +1,5 @@
 /** The texts about a check-up's weaknesses: its first page, what a description accepts, and its progress. */
-import type { Reliance } from '../../vocabulary/checkup'
+import type { Harm, Reliance } from '../../vocabulary/checkup'
 import { listed, plural } from './grammar'
 
 const weaknesses = (count: number): string => plural(count, 'weakness', 'weaknesses')
@@ -28,7 +28,39 @@ export const checkupReport = {
     accepted: (count: number) => `${plural(count, 'known weakness is', 'known weaknesses are')} accepted.`,
     incomplete: 'The check-up is not complete.',
     more: (count: number) => `${count} more ${count === 1 ? 'follows' : 'follow'} below.`,
-    columns: { number: 'No.', symptom: 'Symptom', weakness: 'Weakness' },
+    columns: { number: 'No.', harm: 'Harm', weakness: 'Weakness' },
+    onlyStrict: 'FAILED BY --strict',
+    strict: (count: number, title: string) =>
+      `With --strict, it fails on ${plural(count, 'expected weakness', 'expected weaknesses')} that the description doesn’t accept${count > 1 ? ', such as' : ':'} “${title}”.`,
+    gaps: (counts: string[]) => `Not fully examined: ${listed(counts)}.`,
+    gap: {
+      experiments: (count: number) => plural(count, 'experiment'),
+      links: (count: number) => plural(count, 'link'),
+      requests: (count: number) => plural(count, 'request'),
+      data: (count: number) => `the data of ${plural(count, 'request')}`,
+      unnamed: (count: number, isAlone: boolean) => plural(count, isAlone ? 'point' : 'other point'),
+    },
+  },
+
+  harms: {
+    data: 'Lost or doubled data',
+    recovery: 'Crash or no recovery',
+    failures: 'Errors and hangs',
+    other: 'Other',
+  } satisfies Record<Harm, string>,
+
+  expected: {
+    title: 'Expected, and not counted',
+    columns: { what: 'Observation', id: 'Id' },
+    why: 'Most systems have these, or they are harmless. Only --strict fails on them, until the description accepts them.',
+  },
+
+  terminal: {
+    unconfirmed: 'Not confirmed',
+    accepted: 'Accepted',
+    more: (count: number) => `The report has ${count} more.`,
+    report: (path: string) => `Full report: ${path}`,
+    show: (id: string) => `In the terminal: faultline show ${id}`,
   },
 
   map: (hasMarks: boolean) =>
@@ -38,6 +70,7 @@ export const checkupReport = {
     worst: 'Begin with the worst.',
     unconfirmed: 'Reproduce what was seen before you change anything. It may have been chance.',
     none: 'Nothing needs fixing. Run the check-up in CI to notice new weaknesses.',
+    strict: 'Accept them in the description, or declare what each request needs under promises.needs.',
     open: 'Read what was not examined, remove the cause, and run the check-up again.',
   },
 
@@ -51,6 +84,10 @@ export const checkupReport = {
     accepted: 'Accepted',
     noticed: 'Users notice',
     evidence: 'Evidence',
+    requests: 'Requests',
+    place: 'Place',
+    logged: 'Logged',
+    loggedBy: (service: string, place: string | null) => (place === null ? service : `${service}, in ${place}`),
     measured: 'Tested remedy',
     advice: 'Usual remedy',
     experiments: 'Shown by',
@@ -113,6 +150,9 @@ export const checkupReport = {
     suspected: (title: string) => `  Seen, not confirmed yet: ${title}`,
     found: (title: string) => `  Found: ${title}`,
     soFar: (count: number) => `${weaknesses(count)} so far`,
+    timeouts: 'One request at a time: each of its calls is reset, answered badly and left waiting',
+    search: 'Call by call: each call and its answer are lost in turn, and the data is compared',
+    measured: (links: number) => `failing calls on ${plural(links, 'link')}`,
   },
 
   options: {
@@ -125,6 +165,9 @@ export const checkupReport = {
     largerBudget: 'The same command with a larger --budget, or without one, continues this check-up.',
     order:
       'Those most likely to find something run first. Earlier results can add experiments or make some unnecessary.',
+    decided: 'The first two runs send single requests. Their results decide which experiments follow under load.',
+    fewOf: (all: number) =>
+      `A check-up chooses few of its ${all} experiments. --list --only "*" lists them all, and --only "*" runs them all.`,
     guessed: 'This list assumes every possible link. Experiments on links that don’t exist will be left out.',
   },
 }

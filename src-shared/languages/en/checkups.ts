@@ -26,6 +26,10 @@ interface Counts {
   states: Partial<Record<RowState, number>>
   found: Partial<Record<FindingKind, number>>
   unconfirmed: number
+  /** the faults that showed only expected weaknesses; absent in the results of earlier versions */
+  expected?: number
+  /** runs without a load have tried further faults */
+  isBesideOthers?: boolean
 }
 
 /**
@@ -150,11 +154,11 @@ export const checkups = {
   },
 
   summary: {
-    broken: (why: string) => `Nothing was judged, because the run without a fault did not pass. ${why}`,
-    failsAlone: (what: string) => `The system fails even without a fault, so no fault was tried. ${what}`,
+    broken: (why: string) => `Nothing was judged under load, because the run without a fault did not pass. ${why}`,
+    failsAlone: (what: string) => `The system fails even without a fault, so no fault was tried under load. ${what}`,
     onlyControl: (what: string) => `Only the run without a fault was selected. ${what}`,
     noRun: 'The run without a fault has not been judged yet.',
-    tally: ({ faults, states, found, unconfirmed }: Counts) => {
+    tally: ({ faults, states, found, unconfirmed, expected = 0, isBesideOthers }: Counts) => {
       const { survived = 0, promised = 0, unavoidable = 0, waiting = 0 } = states
       const unknown = (states.unknown ?? 0) + (states.unverified ?? 0)
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
@@ -164,17 +168,19 @@ export const checkups = {
         const count = found[kind as FindingKind]
         return count ? `${name} (${count})` : []
       })
-      const noticed = single + promised + unavoidable
+      const noticed = single + promised + unavoidable + expected
+      const lead = waiting > 0 ? 'So far, the' : isBesideOthers ? 'Under load, the' : 'The'
       const outcome =
         noticed > 0 && waiting === 0 && survived + noticed + unknown + notTried === met
-          ? `No weakness was found, but users noticed ${noticed} of ${plural(survived + noticed, 'fault')}.`
-          : `${waiting > 0 ? 'So far, the' : 'The'} system survived ${survived} of ${plural(met, 'fault')}.`
+          ? `No weakness was found${isBesideOthers ? ' under load' : ''}, but users noticed ${noticed} of ${plural(survived + noticed, 'fault')}.`
+          : `${lead} system survived ${survived} of ${plural(met, 'fault')}.`
       return [
         met > (states.unverified ?? 0) && outcome,
         findings.length > 0 && `Confirmed findings: ${findings.join(', ')}.`,
         unconfirmed > 0 && `${plural(unconfirmed, 'finding is', 'findings are')} not confirmed.`,
         single > 0 && `${plural(single, 'crash', 'crashes')} hit a single point of failure.`,
         nothingNew > 0 && `${nothingNew} made requests fail without showing anything new.`,
+        expected > 0 && `${expected} made requests fail as expected.`,
         promised > 0 && `${promised} made requests fail within the limits.`,
         unavoidable > 0 && `${unavoidable} caused an unavoidable outage.`,
         unexercised > 0 &&
@@ -222,6 +228,7 @@ export const checkups = {
     confirmed: (seen: number, of: number) => `Confirmed: seen in ${seen} of ${plural(of, 'run')}.`,
     unconfirmed: (seen: number, of: number) => `Not confirmed: seen in ${seen} of ${plural(of, 'run')}.`,
     works: 'Works',
+    asExpected: 'As expected',
     unused: (links: string[]) =>
       `No request used ${listed(links)}. Add a request that does, or check its address in the description.`,
     limit: (time: string) => `An answer is late, or not in time, after ${time}.`,
@@ -248,8 +255,10 @@ export const checkups = {
     reaction: (reaction: string, fault: string) =>
       `The system needed ${reaction} to replace a dead node, so faults on nodes last ${fault}.`,
     noReaction: (fault: string) => `No failover was measured, so faults last ${fault}.`,
+    withoutLoad:
+      'The timeouts and call by call send one request at a time, so every call belongs to it. They confirm their findings within their own run.',
     fresh:
-      'A finding is confirmed when two runs have shown it, and one of them had a fresh system. A proof, such as a lost write, needs only the fresh one.',
+      'Under load, a finding is confirmed when two runs have shown it, and one of them had a fresh system. A proof, such as a lost write, needs only the fresh one.',
     limits: 'An experiment without a finding ran once. That doesn’t prove that the system always survives its fault.',
   },
 
@@ -282,9 +291,9 @@ export const checkups = {
     argument:
       'faultline, etcd, the name of a built-in description, a description file, a compose file, or a folder that has one',
     set: 'change a setting of the system, or a plan value of all experiments, e.g. downAfter=1s or cluster.nodes=5',
-    only: 'only the experiments with this word in their id, e.g. leader or power-cut; * stands for any text',
-    list: 'list the experiments without running them',
-    out: 'write checkup.json, an HTML report, and the plan and film of each finding to DIR',
+    only: 'run the experiments with this word in their id, e.g. leader or power-cut; * stands for any text. Without it, a check-up of services chooses a few, and --only "*" runs them all',
+    list: 'list the experiments without running them; with --only "*", also those that run only when named',
+    out: 'write checkup.json, an HTML report, and the plans and films of the findings to DIR',
     none: 'No check-up has been recorded. Start one with: faultline checkup faultline',
     ran: (number: number, of: number, variant: string, result: string) =>
       `Run ${number} of about ${of}, ${variant}: ${result}`,

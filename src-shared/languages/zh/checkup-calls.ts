@@ -6,6 +6,12 @@ export const checkupCalls: typeof en.checkupCalls = {
   name: '逐个丢失每次调用',
   timeouts: '让每次调用以多种方式失败',
   measured: (links, requests) => `针对 ${requests} 种请求，对 ${links} 条链路上的调用做了重置、拒绝和挂起。`,
+  title: (headline, condition) => `${headline}${condition.replace(/。$/, '')}`,
+  tally: (links, faults, weaknesses) =>
+    `单个请求经历了${[
+      ...(links > 0 ? [` ${links} 条链路上的调用失败`] : []),
+      ...(faults > 0 ? [` ${faults} 个逐个调用的故障`] : []),
+    ].join('和')}，${weaknesses === 0 ? '未发现弱点' : `发现 ${weaknesses} 个弱点`}。`,
   ofRequest: (request) => `${request} 的单次调用失败`,
   ofRestart: (request, service) => `${request} 刚完成，${service} 就重启`,
   dismissed: (request, call) =>

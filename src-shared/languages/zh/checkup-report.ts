@@ -26,7 +26,34 @@ export const checkupReport: typeof en.checkupReport = {
     accepted: (count) => `已接受 ${count} 个已知弱点。`,
     incomplete: '体检尚未完成。',
     more: (count) => `另有 ${count} 个，见下文。`,
-    columns: { number: '序号', symptom: '症状', weakness: '弱点' },
+    columns: { number: '序号', harm: '危害', weakness: '弱点' },
+    onlyStrict: '因 --strict 而失败',
+    strict: (count, title) =>
+      `使用 --strict 时，${count} 个预期之内但未被描述文件接受的弱点会导致失败${count > 1 ? '，例如' : '：'}“${title}”。`,
+    gaps: (counts) => `未完全检查：${counts.join('、')}。`,
+    gap: {
+      experiments: (count) => `${count} 个实验`,
+      links: (count) => `${count} 条链路`,
+      requests: (count) => `${count} 种请求`,
+      data: (count) => `${count} 种请求的数据`,
+      unnamed: (count, isAlone) => `${count} 项${isAlone ? '' : '其他'}内容`,
+    },
+  },
+
+  harms: { data: '数据丢失或重复', recovery: '崩溃或无法恢复', failures: '出错和卡住', other: '其他' },
+
+  expected: {
+    title: '预期之内，不计入弱点',
+    columns: { what: '现象', id: '标识' },
+    why: '这些情况多数系统都有，或者没有危害。只有 --strict 会因此失败，直到描述文件接受它们。',
+  },
+
+  terminal: {
+    unconfirmed: '未确认',
+    accepted: '已接受',
+    more: (count) => `另有 ${count} 个，见报告。`,
+    report: (path) => `完整报告：${path}`,
+    show: (id) => `在终端查看：faultline show ${id}`,
   },
 
   map: (hasMarks) => `服务及其调用关系。${hasMarks ? '数字标出弱点所在的位置，红色表示严重。' : ''}`,
@@ -35,6 +62,7 @@ export const checkupReport: typeof en.checkupReport = {
     worst: '先处理最严重的。',
     unconfirmed: '先复现看到的现象，再做改动。它可能只是偶然。',
     none: '无需修复。在 CI 中运行体检，可以及时发现新的弱点。',
+    strict: '请在描述文件中接受它们，或在 promises.needs 下声明每种请求的强依赖。',
     open: '查看未检查的内容，排除原因后重新体检。',
   },
 
@@ -48,6 +76,10 @@ export const checkupReport: typeof en.checkupReport = {
     accepted: '接受原因',
     noticed: '用户感受',
     evidence: '证据',
+    requests: '请求',
+    place: '位置',
+    logged: '日志',
+    loggedBy: (service, place) => (place === null ? service : `${service}，位于 ${place}`),
     measured: '实测对策',
     advice: '常见对策',
     experiments: '相关实验',
@@ -105,6 +137,9 @@ export const checkupReport: typeof en.checkupReport = {
     suspected: (title) => `  疑似，尚未确认：${title}`,
     found: (title) => `  发现：${title}`,
     soFar: (count) => `已发现 ${count} 个弱点`,
+    timeouts: '每次一个请求：它的每次调用依次被重置、得到错误响应、被挂起',
+    search: '逐个调用：依次丢失每次调用及其响应，并比较数据',
+    measured: (links) => `${links} 条链路上的调用失败`,
   },
 
   options: {
@@ -116,6 +151,8 @@ export const checkupReport: typeof en.checkupReport = {
     notBudget: (typed) => `“${typed}”不是有效的时间预算。请写成 90s 或 3m 这样。`,
     largerBudget: '加大或去掉 --budget 后再次执行同一条命令，即可继续这次体检。',
     order: '最可能发现问题的实验先运行。后续实验会根据已有结果增减。',
+    decided: '前两次运行只发送单个请求。它们的结果决定之后在负载下运行哪些实验。',
+    fewOf: (all) => `体检只从 ${all} 个实验中挑选少数。--list --only "*" 列出全部，--only "*" 运行全部。`,
     guessed: '这个列表假定所有可能的链路都存在。不存在的链路上的实验会被略去。',
   },
 }

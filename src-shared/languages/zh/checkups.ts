@@ -128,11 +128,11 @@ export const checkups: typeof en.checkups = {
   },
 
   summary: {
-    broken: (why) => `无故障的运行没有通过，所以未做任何判定。${why}`,
-    failsAlone: (what) => `系统在没有故障时就不正常，所以没有尝试任何故障。${what}`,
+    broken: (why) => `无故障的运行没有通过，所以未在负载下做任何判定。${why}`,
+    failsAlone: (what) => `系统在没有故障时就不正常，所以没有在负载下尝试任何故障。${what}`,
     onlyControl: (what) => `只选择了无故障的运行。${what}`,
     noRun: '无故障的运行尚未判定。',
-    tally: ({ faults, states, found, unconfirmed }) => {
+    tally: ({ faults, states, found, unconfirmed, expected = 0, isBesideOthers }) => {
       const { survived = 0, promised = 0, unavoidable = 0, waiting = 0 } = states
       const unknown = (states.unknown ?? 0) + (states.unverified ?? 0)
       const { 'single-point': single = 0, 'not-exercised': unexercised = 0, 'not-tried': notTried = 0 } = states
@@ -142,17 +142,19 @@ export const checkups: typeof en.checkups = {
         const count = found[kind as FindingKind]
         return count ? `${name} ${count} 项` : []
       })
-      const noticed = single + promised + unavoidable
+      const noticed = single + promised + unavoidable + expected
+      const lead = isBesideOthers ? '在负载下，' : ''
       const outcome =
         noticed > 0 && waiting === 0 && survived + noticed + unknown + notTried === met
-          ? `未发现弱点，但 ${survived + noticed} 种故障中有 ${noticed} 种被用户察觉。`
-          : `${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`
+          ? `${lead}未发现弱点，但 ${survived + noticed} 种故障中有 ${noticed} 种被用户察觉。`
+          : `${lead}${waiting > 0 ? '已尝试的 ' : ''}${met} 种故障中，系统经受住了 ${survived} 种。`
       return [
         met > (states.unverified ?? 0) && outcome,
         confirmed.length > 0 && `已确认：${confirmed.join('，')}。`,
         unconfirmed > 0 && `${unconfirmed} 项发现未确认。`,
         single > 0 && `${single} 种崩溃击中了单点。`,
         nothingNew > 0 && `${nothingNew} 种导致请求失败，但没有新的发现。`,
+        expected > 0 && `${expected} 种导致请求失败，属于预期之内。`,
         promised > 0 && `${promised} 种导致请求失败，但在限度内。`,
         unavoidable > 0 && `${unavoidable} 种导致不可避免的中断。`,
         unexercised > 0 && `${met > 0 ? '另有 ' : ''}${unexercised} 种故障未触发。`,
@@ -190,6 +192,7 @@ export const checkups: typeof en.checkups = {
     confirmed: (seen, of) => `已确认：${of} 次运行中出现 ${seen} 次。`,
     unconfirmed: (seen, of) => `未确认：${of} 次运行中出现 ${seen} 次。`,
     works: '正常',
+    asExpected: '预期之内',
     unused: (links) => `没有请求用到 ${listed(links)}。请添加会用到它的请求，或检查描述文件中的地址。`,
     limit: (time) => `超过 ${time} 的响应算作过慢。`,
     run: '结果和回放：',
@@ -212,8 +215,9 @@ export const checkups: typeof en.checkups = {
     lengths: '故障和运行',
     reaction: (reaction, fault) => `系统替换一个宕机节点用了 ${reaction}，所以节点故障持续 ${fault}。`,
     noReaction: (fault) => `没有测到故障切换，所以故障持续 ${fault}。`,
+    withoutLoad: '超时测量和逐个调用每次只发送一个请求，所以每次调用都属于它。它们的发现在同一次运行中得到确认。',
     fresh:
-      '问题在两次运行中出现，且其中一次使用全新的系统，才算确认。写入丢失这类确凿的证据，只需在全新的系统上出现一次。',
+      '在负载下，问题在两次运行中出现，且其中一次使用全新的系统，才算确认。写入丢失这类确凿的证据，只需在全新的系统上出现一次。',
     limits: '没有发现问题的实验只运行了一次，不能证明系统总能经受住这种故障。',
   },
 
@@ -245,9 +249,9 @@ export const checkups: typeof en.checkups = {
       '不写 SYSTEM 时，列出已记录的体检。`faultline compare ID ID` 显示两次体检之间的变化。退出码：确认写入丢失、违反检查、读到旧值或无法恢复，且描述文件未接受时为 99；有无法判定的项目时为 98。',
     argument: 'faultline、etcd、内置描述的名称、描述文件、compose 文件，或含有 compose 文件的目录',
     set: '修改系统的设置，或所有实验的计划取值，例如 downAfter=1s 或 cluster.nodes=5',
-    only: '只运行 id 含有该词的实验，例如 leader 或 power-cut；* 代表任意文本',
-    list: '只列出实验，不运行',
-    out: '把 checkup.json、HTML 报告，以及每项发现的计划和回放写入 DIR',
+    only: '只运行 id 含有该词的实验，例如 leader 或 power-cut；* 代表任意文本。不写时，对服务的体检只挑选少数实验；--only "*" 运行全部实验',
+    list: '只列出实验，不运行；加上 --only "*" 还会列出只在指定时才运行的实验',
+    out: '把 checkup.json、HTML 报告，以及各项发现的计划和回放写入 DIR',
     none: '还没有体检记录。开始一次：faultline checkup faultline',
     ran: (number, of, variant, result) => `第 ${number} 次运行（约 ${of} 次），${variant}：${result}`,
     noticed: '有请求失败，但在限度内',

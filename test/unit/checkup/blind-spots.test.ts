@@ -32,7 +32,9 @@ it('a fault that may have lost writes is not survived, and the first page begins
   expect(verdictOf(result)).toMatchObject({
     tone: 'weak',
     headline: 'PARTLY JUDGED',
-    sentence: 'Not everything was judged. Dropped. The system survived 1 of 2 faults. 1 could not be judged.',
+    sentence: expect.stringMatching(
+      /^Not everything was judged\. Dropped\. .*system survived 1 of 2 faults\. 1 could not be judged\. Not fully examined: 1 experiment,/,
+    ),
   })
   const { services, requests } = result.matrix!
   expect(requests.find(({ name }) => name === 'order')!.cells[services.indexOf('payments')]).toBe('unverified')

@@ -30,7 +30,7 @@ it('the crash of the only replica is a single point of failure, and tells what w
   expect(state).toBe('single-point')
   expect(said).toMatch(/^gateway has only one replica.* failed for 3\.20 s.* Afterwards, 12 view requests got “404 no/)
   expect(page).toContain('users noticed 1 of 1 fault')
-  expect(page).not.toContain('NO FINDINGS')
+  expect(page).toMatch(/NO FINDINGS.*Expected, and not counted.*single-point:gateway/s)
 })
 
 it('the outage of a power cut is unavoidable, and no weakness', async () => {

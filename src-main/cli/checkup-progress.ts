@@ -1,0 +1,62 @@
+/** What the terminal says while a check-up runs: a line for each run, and each weakness as soon as it shows. */
+import type { Checkup } from '@shared/checkup/checkup'
+import { listedIn } from '@shared/checkup/harm'
+import { texts } from '@shared/languages'
+import { translated } from '@shared/languages/translated'
+import { reasonOf } from '@shared/result/outcome'
+import { isDisturbed, isUsable } from '@shared/run/evidence'
+import type { LiveFrame } from '@shared/run/live'
+import type { StudyRun } from '@shared/run/studies/study'
+import { leavesUnverified } from '../checkup/blind-spots'
+import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../checkup/findings'
+import type { News } from './studying'
+
+const { verb: say, page } = texts.checkups
+const { progress, weakness } = texts.checkupReport
+
+export const checkupProgress = { ended: lineOf, detail: soFar, news: newsOf, live: liveNewsOf }
+
+function soFar(checkup: Checkup): string {
+  const count = listedIn(checkup).filter(({ confirmed, accepted }) => confirmed && accepted === undefined).length
+  return count === 0 ? '' : progress.soFar(count)
+}
+
+/** A weakness is told when it first shows, and again when it is confirmed. */
+function newsOf(checkup: Checkup): News[] {
+  return listedIn(checkup).map(({ id, title, confirmed, accepted }) => {
+    const name =
+      accepted === undefined ? translated(title) : texts.grammar.noted(translated(title), weakness.isAccepted)
+    return { key: `${id} ${confirmed}`, line: (confirmed ? progress.found : progress.suspected)(name) }
+  })
+}
+
+/** The runs without a load take long, so they say what they try. Call by call has its findings before it ends. */
+function liveNewsOf({ capabilities, callByCall }: LiveFrame): string[] {
+  if (capabilities.includes('timeouts')) return [progress.timeouts]
+  if (!capabilities.includes('call-by-call')) return []
+  const titles = (callByCall?.findings ?? []).map(({ headline, condition }) =>
+    texts.checkupCalls.title(translated(headline), translated(condition)),
+  )
+  return [progress.search, ...titles.map(progress.found)]
+}
+
+function lineOf(run: StudyRun, number: number, of: number): string {
+  return say.ran(number, of, run.variant, inShort(run))
+}
+
+function inShort(run: StudyRun): string {
+  const { effects, timeouts } = run.report
+  if (effects) return texts.checkupCalls.ran(effects.faults_hit, effects.findings.length)
+  if (timeouts)
+    return isUsable(run.report) && timeouts.links.length > 0
+      ? progress.measured(timeouts.links.length)
+      : texts.grammar.noted(page.states.unknown, translated(timeouts.inconclusive ?? reasonOf(run.report)))
+  const findings = countsOf([run]).map(({ finding }) => page.findings[finding])
+  if (findings.length > 0) return texts.grammar.series(findings)
+  if (isClean(run)) {
+    const state = run.report.blind_spots?.some(leavesUnverified) ? 'unverified' : 'survived'
+    return run.report.faults.length === 0 ? page.works : wasNoticed(run) ? say.noticed : page.states[state]
+  }
+  if (isUnexercised(run)) return translated(doubtOf(run))
+  return texts.grammar.noted(isDisturbed(run.report) ? say.disturbed : page.states.unknown, translated(doubtOf(run)))
+}
