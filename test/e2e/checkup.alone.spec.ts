@@ -91,8 +91,9 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await expect(page.getByText('payments-silent').first()).toBeVisible()
 
   await openBuiltIn(page, 'Shop')
-  const last = page.getByRole('region', { name: 'Last check-up' })
-  await expect(last).toContainText(/[12] weakness/i)
+  const last = page.getByRole('region', { name: 'Weaknesses' })
+  const listed = last.getByRole('listitem').filter({ hasText: /^Open.*orders.*payments/ })
+  await expect(listed.first().getByRole('button', { name: 'Check again' })).toBeEnabled()
   await expect(last.getByRole('button', { name: 'Continue' })).toBeVisible()
   await expectToFit(lab, 'checkup-of-system')
   await last.getByRole('button', { name: 'Open check-up' }).click()

@@ -12,13 +12,20 @@ import { live } from '../../stores/live'
 import { systems } from '../../stores/systems'
 import { startCallByCall } from '../plans/start'
 
+const CONTROL_ID = 'no-fault'
+
 const say = texts.checkups.screen
 const { options } = texts.checkupReport
 
 watch(() => [checkup.system, checkup.settings], checkup.foresee, { immediate: true })
 
 const experiments = computed(() => checkup.preview?.experiments ?? [])
-const chosen = computed(() => experiments.value.filter(({ id }) => !checkup.skipped.includes(id)).length)
+const hasFault = computed(() => experiments.value.some(({ id, fault }) => fault && !checkup.skipped.includes(id)))
+/** The first experiment always runs, and the run without a fault comes before any fault under load. */
+const isRequired = (id: string): boolean => id === experiments.value[0]?.id || (id === CONTROL_ID && hasFault.value)
+const isChosen = (id: string): boolean => isRequired(id) || !checkup.skipped.includes(id)
+const chosen = computed(() => experiments.value.filter(({ id }) => isChosen(id)).length)
+const hasExperiment = computed(() => experiments.value.some(({ id }) => id !== CONTROL_ID && isChosen(id)))
 const time = computed(() => {
   const expectedMs = ((checkup.preview?.expectedMs ?? 0) * chosen.value) / experiments.value.length
   return roughTime(Math.min(expectedMs, checkup.budgetMs ?? Infinity))
@@ -38,7 +45,6 @@ const example = computed(() => {
   )
 })
 
-/** The first experiment has no fault, and always runs. */
 function toggleAll(): void {
   checkup.skipped = checkup.skipped.length > 0 ? [] : experiments.value.slice(1).map(({ id }) => id)
 }
@@ -79,7 +85,7 @@ function toggle(id: string): void {
       </button>
       <button
         class="action primary"
-        :disabled="!live.canStart || checkup.budgetMs === null || (chosen < 2 && !areLinksUnknown)"
+        :disabled="!live.canStart || checkup.budgetMs === null || (!hasExperiment && !areLinksUnknown)"
       >
         {{ say.start }}
       </button>
@@ -99,9 +105,9 @@ function toggle(id: string): void {
       </template>
       <p class="soft small">{{ options.order }}</p>
       <ul>
-        <li v-for="({ id, name }, i) in experiments" :key="id">
+        <li v-for="{ id, name } in experiments" :key="id">
           <label class="in-row gap-2">
-            <input type="checkbox" :checked="!checkup.skipped.includes(id)" :disabled="i === 0" @change="toggle(id)" />
+            <input type="checkbox" :checked="isChosen(id)" :disabled="isRequired(id)" @change="toggle(id)" />
             {{ translated(name) }}
           </label>
         </li>
