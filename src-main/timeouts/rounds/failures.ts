@@ -7,8 +7,9 @@ import type { Target } from '@shared/run/records/round'
 import type { BadAnswerKind } from '@shared/vocabulary/timeouts'
 import { briefName } from '../../call-by-call/search/calls'
 import { answersTo } from '../analysis/calls'
-import { keyOf } from '../analysis/traces'
+import { endOf, keyOf } from '../analysis/traces'
 import { usesOf } from '../analysis/uses'
+import { AT_ONCE_MS, outerLeftMs } from '../analysis/waits'
 import { Aftermath } from './aftermath'
 import { Asking } from './asking'
 import type { Bench } from './bench'
@@ -174,7 +175,15 @@ export class FailureQuestions {
     const withBody = timed.filter((one) => isByRoute(one.target) && hasBody(one) && !one.target.isLate)
     const firsts = firstOfEachLink(withBody)
     const stalls = withBody.map((one) => ({ ...otherWait(bench, one, 'stall'), isOptional: !firsts.includes(one) }))
-    return [...inSafeOrder(stalls), ...inSafeOrder(await connectQuestions(bench, timed))]
+    const own = timedCalls(bench).flatMap((one) => (this.hasEndedLate(one) ? pendingOf(bench, one, 'own-timeout') : []))
+    return [...inSafeOrder([...own, ...stalls]), ...inSafeOrder(await connectQuestions(bench, timed))]
+  }
+
+  /** A call that has ended a while after its outer call was canceled slowly, or has a longer timeout of its own. */
+  private hasEndedLate({ target, call }: Measured): boolean {
+    if (call.waits.answer!.seen !== 'canceled') return false
+    const held = answersTo(this.bench.survey, target, 'silence')[0]!.hits[0]!
+    return endOf(held) > (outerLeftMs(held) ?? Infinity) + AT_ONCE_MS
   }
 
   private async hold(questions: readonly Pending[]): Promise<void> {
