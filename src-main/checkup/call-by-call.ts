@@ -117,7 +117,13 @@ function weaknessOf(row: CheckupRow, found: EffectFinding): Weakness {
   const doubt = found.by_repeat ? 'by-repeat' : found.certainty === 'risk' ? 'risk' : null
   return {
     ...{ id: idOf(faults), former_id: formerId, ...(also.length > 0 && { other_ids: also.map(idOf) }) },
-    ...{ kind: finding, title: say.title(headline, condition), sentence: evidence, advice: remedy, ...(doubt && { doubt }) },
+    ...{
+      kind: finding,
+      title: say.title(headline, condition),
+      sentence: evidence,
+      advice: remedy,
+      ...(doubt && { doubt }),
+    },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
     ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },
     ...(found.logged && { logged: found.logged }),

@@ -55,7 +55,10 @@ function refuseIdlePattern(examined: Examined): void {
   if (idle === undefined) return
   const needsGrpc = idsOf(withProtocolFor(examined, () => true)).some((id) => isSelected(id, idle))
   const near = nearestWord(idle, [...new Set([...ids, ...ids.flatMap((id) => id.split('-'))])])
-  const known = message.grammar.sentences([...(near === null ? [] : [message.usage.didYouMean(near)]), errors.experiments(ids)])
+  const known = message.grammar.sentences([
+    ...(near === null ? [] : [message.usage.didYouMean(near)]),
+    errors.experiments(ids),
+  ])
   const remedy = needsGrpc ? message.grammar.sentences([known, errors.ifGrpc]) : known
   throw new FaultlineError('usage', errors.nothingSelected(idle), remedy)
 }

@@ -3,7 +3,14 @@ import { isAbout, message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { type BlindSpot, blindSpotsField } from '@shared/run/blind-spots'
 import { acceptsBlindSpot, isFailing } from '@shared/checkup/accepted'
-import { type Checkup, type CheckupRow, type Finding, hasNoLoad, isJudged, type TriedRemedy } from '@shared/checkup/checkup'
+import {
+  type Checkup,
+  type CheckupRow,
+  type Finding,
+  hasNoLoad,
+  isJudged,
+  type TriedRemedy,
+} from '@shared/checkup/checkup'
 import { listedIn, showsOnlyExpected } from '@shared/checkup/harm'
 import type { NotExamined, Weakness } from '@shared/checkup/weaknesses'
 import type { StudyRun } from '@shared/run/studies/study'
@@ -221,7 +228,10 @@ function talliesOf(
   const tally = say.summary.tally({
     faults: counted.length,
     states: countBy(own, ({ state }) => state),
-    found: countBy(own.filter(({ confirmed }) => confirmed), ({ finding }) => finding!),
+    found: countBy(
+      own.filter(({ confirmed }) => confirmed),
+      ({ finding }) => finding!,
+    ),
     unconfirmed: own.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
     expected: counted.length - own.length,
     isBesideOthers: apart.length > 0,

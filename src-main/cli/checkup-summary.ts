@@ -35,7 +35,8 @@ type Detail = (typeof DETAILS)[number]
 export function checkupSummary(checkup: Checkup, footer: readonly string[], width = WIDTH): string {
   const listed = listedIn(checkup)
   const head = [
-    ...clamped(linesOf(verdictOf(checkup, { isBrief: true }))[0]!, width, HEADLINE_LINES_MAX),
+    // As in other summaries, the headline is one line, so that a search in a log finds all of it.
+    shortened(withoutControls(linesOf(verdictOf(checkup, { isBrief: true }))[0]!), width * HEADLINE_LINES_MAX),
     [checkup.title, ...factsAbout(checkup).map(terminalText)].join(' · '),
   ]
   const remarks = remarksOn(checkup, width)
@@ -56,7 +57,11 @@ export function checkupSummary(checkup: Checkup, footer: readonly string[], widt
 /** Returns the warnings, what has changed since earlier check-ups, and what to do if no entry says that. */
 function remarksOn(checkup: Checkup, width: number): string[] {
   const next = listedIn(checkup).some(isOpen) ? '' : adviceFor(checkup)
-  const remarks = [...warningsOf(checkup), ...changeLines(checkup), ...(next === '' ? [] : [`${words.summary.next} ${next}`])]
+  const remarks = [
+    ...warningsOf(checkup),
+    ...changeLines(checkup),
+    ...(next === '' ? [] : [`${words.summary.next} ${next}`]),
+  ]
   const linesEach = Math.max(1, Math.floor(REMARK_LINES_MAX / remarks.length))
   return remarks.slice(0, REMARK_LINES_MAX).flatMap((text) => clamped(text, width, linesEach))
 }

@@ -62,7 +62,10 @@ export const isWeakness = ({ state }: Pick<CheckupRow, 'state'>): boolean =>
   state === 'found' || state === 'single-point'
 
 /** Whether the row comes from the timeouts or from call by call, which send one request at a time. */
-export const hasNoLoad = ({ fault, experiment = fault }: Pick<CheckupRow, 'fault'> & { experiment?: string | null }): boolean =>
+export const hasNoLoad = ({
+  fault,
+  experiment = fault,
+}: Pick<CheckupRow, 'fault'> & { experiment?: string | null }): boolean =>
   experiment === 'timeouts' || experiment === 'call-by-call'
 
 /** One experiment of the battery. */

@@ -56,4 +56,3 @@ function meantBy(typed: string, weaknesses: readonly Weakness[]): string | null 
     editDistance(typed, id) <= TYPOS_MAX
   return weaknesses.find(isMeant)?.id ?? null
 }
-

@@ -82,7 +82,9 @@ function describeAlone(checkup: Checkup, reach: Reach): Document {
         [
           isEarlier
             ? null
-            : section('experiments', say.experiments, [tableOf(rows, checkup.weaknesses)], { summary: others.count(rows.length) }),
+            : section('experiments', say.experiments, [tableOf(rows, checkup.weaknesses)], {
+                summary: others.count(rows.length),
+              }),
           ...found.map((row) => detailsOf(row, reach.evidenceOf === undefined)),
         ],
       ],

@@ -4,7 +4,19 @@ import { translated } from '../../languages/translated'
 import { type Checkup, type CheckupRow, hasNoLoad } from '../checkup'
 import { isExpected, listedIn, weaknessesOf } from '../harm'
 import type { LoggedError, Weakness } from '../weaknesses'
-import { type Block, code, facts, type Inline, note, paragraph, type Section, section, signed, strong, table } from '../../result/document'
+import {
+  type Block,
+  code,
+  facts,
+  type Inline,
+  note,
+  paragraph,
+  type Section,
+  section,
+  signed,
+  strong,
+  table,
+} from '../../result/document'
 import { shellWord } from '../../result/words/shell'
 import { isSevere } from '../../vocabulary/checkup'
 import { checkupCommand, filesOfRow, preventedBy } from './rows'
@@ -124,4 +136,3 @@ function commandFor(row: CheckupRow, { subject }: Checkup, pathOf: Reach['pathOf
   if (!pathOf || row.state !== 'found' || row.plan === null) return checkupCommand(subject, row.experiment ?? row.id)
   return `faultline run ${shellWord(pathOf(filesOfRow(row).plan))}`
 }
-

@@ -59,7 +59,12 @@ export function tableOf(rows: readonly CheckupRow[], weaknesses?: readonly Weakn
   const cells = rows.map((row) => {
     const [worst] = row.findings
     const result: Inline = showsOnlyExpected(row, weaknesses) ? { kind: 'note', text: say.asExpected } : resultOf(row)
-    return [translated(row.name), result, worst && !hasNoLoad(row) ? say.seen(worst.seen, worst.of) : '', noticedOf(row)]
+    return [
+      translated(row.name),
+      result,
+      worst && !hasNoLoad(row) ? say.seen(worst.seen, worst.of) : '',
+      noticedOf(row),
+    ]
   })
   return { ...table('experiments', Object.values(say.columns), cells), isMain: true }
 }

@@ -96,7 +96,9 @@ export function overviewOf(checkup: Checkup): Block[] {
   const next = adviceFor(checkup)
   // Without a weakness to name, the headline has begun with the blind spots.
   const hasNews = all.some(({ confirmed, accepted }) => confirmed && accepted === undefined)
-  const rows = all.slice(0, LISTED_MAX).map((one, i) => [String(i + 1), rated(say.harms[harmOf(one)], one), translated(one.title)])
+  const rows = all
+    .slice(0, LISTED_MAX)
+    .map((one, i) => [String(i + 1), rated(say.harms[harmOf(one)], one), translated(one.title)])
   return present<Block>([
     mapOf(checkup),
     next !== '' && advice(next),
@@ -146,4 +148,3 @@ function withoutWeakness(checkup: Checkup): string {
   const usual = checkup.answer === 'passed' && !checkup.left_out ? say.next.none : say.next.open
   return translated(blindSpotAdvice(checkup) ?? usual)
 }
-

@@ -29,7 +29,7 @@ export const checkupReport: typeof en.checkupReport = {
     columns: { number: '序号', harm: '危害', weakness: '弱点' },
     onlyStrict: '因 --strict 而失败',
     strict: (count, title) =>
-      `使用 --strict 时，${count} 个预期之内但未被描述文件接受的弱点会导致失败${count > 1 ? '，例如' : '：'}“${title}”。`,
+      `使用 --strict 时，${count} 个意料之中但未被描述文件接受的弱点会导致失败${count > 1 ? '，例如' : '：'}“${title}”。`,
     gaps: (counts) => `未完全检查：${counts.join('、')}。`,
     gap: {
       experiments: (count) => `${count} 个实验`,
@@ -43,7 +43,7 @@ export const checkupReport: typeof en.checkupReport = {
   harms: { data: '数据丢失或重复', recovery: '崩溃或无法恢复', failures: '出错和卡住', other: '其他' },
 
   expected: {
-    title: '预期之内，不计入弱点',
+    title: '意料之中，不计入弱点',
     columns: { what: '现象', id: '标识' },
     why: '这些情况多数系统都有，或者没有危害。只有 --strict 会因此失败，直到描述文件接受它们。',
   },
