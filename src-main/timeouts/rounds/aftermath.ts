@@ -5,6 +5,7 @@
  */
 import type { Sending, Target } from '@shared/run/records/round'
 import type { LastingDamage } from '@shared/timeouts/timeouts'
+import type { HeldRequest } from '../../load/named/sender'
 import { userOutcome } from '../analysis/reactions'
 import type { Trace, TracedCall } from '../analysis/traces'
 import { AT_ONCE_MS } from '../analysis/waits'
@@ -42,20 +43,21 @@ export class Aftermath {
     const link = this.linkToExamine(round, asked)
     const shortMs = Math.min(Math.max(bench.restartMs(targets), BY_ITSELF_MS_MIN), BY_ITSELF_MS)
     const patience = (last: Trace): number => {
+      if (this.isKnown(last, targets)) return KNOWN_MS
       const symptom = link && this.symptomOf(last, link)
-      const hasLasted = this.examined.get(`${link} ${symptom}`)
-      if (hasLasted) return KNOWN_MS
-      if (!symptom || symptom === 'at-once' || hasLasted === false) return reconnectMs ?? shortMs
+      if (!symptom || symptom === 'at-once' || this.examined.has(`${link} ${symptom}`)) return reconnectMs ?? shortMs
       return symptom === 'waits' ? bench.section.longestMs : BY_ITSELF_MS
     }
     // If the failure of a call fails its request, a good answer without that call comes from a cache.
-    const needsCalls = targets.some(({ isLate }) => isLate) || asked.some(({ answer }) => answer?.outcome === 'ok')
-    const recovery = await bench.recover(targets, patience, needsCalls)
+    const isAnswerEnough =
+      !targets.some(({ isLate }) => isLate) && asked.every(({ answer }) => answer?.outcome !== 'ok')
+    const again = link && isAnswerEnough ? this.repeatable(round.requests.at(-1)) : undefined
+    const recovery = await bench.recover(targets, { patience, isAnswerEnough, again })
     const [name, watch] = [...recovery.cured][0] ?? []
     const sending = asked.findLast(({ request }) => request === name)
     if (!link || !watch || !sending || bench.nodes.hasCrashed) return recovery
     const symptom = this.symptomOf(watch.last, link)
-    if (this.examined.has(`${link} ${symptom}`)) return recovery
+    if (this.examined.has(`${link} ${symptom}`) || this.isKnown(watch.last, targets)) return recovery
     const lasting = symptom === 'at-once' && reconnectMs === undefined ? await this.afterOneFailure(sending) : watch
     if (!lasting) return recovery
     this.examined.set(`${link} ${symptom}`, !lasting.works)
@@ -64,12 +66,24 @@ export class Aftermath {
     return recovery
   }
 
+  /** Whether a request fails in a way that has lasted before, after a failure of one of these calls or on the way to it. */
+  private isKnown(last: Trace, targets: readonly Target[]): boolean {
+    const failed = targets.flatMap((target) => [target, ...target.behind])
+    return failed.some(({ link }) => this.examined.get(`${link} ${this.symptomOf(last, link)}`))
+  }
+
   /** Returns the link that has failed in a round; null = the round can't show which failure has done harm. */
   private linkToExamine(round: LiveRound, asked: readonly Sending[]): string | null {
     const { question, isAlone } = asked.at(-1) ?? {}
     if (!question || !(isAlone || question.isOfLink) || round.exits.length > 0) return null
     // A caller that is asked to pause may refuse its own requests meanwhile.
     return ['reset', 'error', 'cut', 'garbled'].includes(question.kind) ? question.target.link : null
+  }
+
+  /** Returns a request that may be sent again with the same values. A cache may keep its error for these only. */
+  private repeatable(request: HeldRequest | null | undefined): HeldRequest | undefined {
+    const described = this.bench.plan.workload.requests.find(({ name }) => name === request?.name)
+    return described?.isRead ? request! : undefined
   }
 
   /** Returns null for a good answer. */
@@ -91,7 +105,7 @@ export class Aftermath {
     // Behind a cache, too few calls succeed before the failure.
     if (target.isCached) return null
     for (let left = SUCCESSES; left > 0; left--)
-      if (bench.isOver || !(await bench.untilWorking(name!, [], () => 0)).works) return null
+      if (bench.isOver || !(await bench.untilWorking(name!)).works) return null
     const request = await bench.prepare(name!)
     if (!request) return null
     {
@@ -101,9 +115,13 @@ export class Aftermath {
       await round.releaseAll()
       bench.keep(round)
     }
-    const watch = await bench.untilWorking(name!, [], () => bench.section.longestMs)
+    const watch = await bench.untilWorking(name!, {
+      patience: () => bench.section.longestMs,
+      again: this.repeatable(request),
+    })
     if (watch.works) return watch.watchedMs > BY_ITSELF_MS_MIN ? watch : null
-    await bench.recover([target], () => 0, false)
+    await bench.restart([target], true)
+    await bench.recover([target], { isAnswerEnough: true })
     return watch
   }
 

@@ -32,10 +32,14 @@ const BLUR_MS_MAX = 50
 const TOGETHER_WITHIN_MS = 2
 /** Several clients of RabbitMQ connect again after 5 s. */
 const RECONNECTS_WITHIN_MS = 12_000
+/** Of 8 s, this share still outlasts the common timeout of 5 s, which would otherwise look like none. */
+const ALONE_SHARE = 0.75
 
 export class Asking {
   /** whether connections have been left idle for long enough */
   private hasWatchedIdle = false
+  /** whether a question has had a long round of its own */
+  private hasWaitedAlone = false
   /** the keys of the calls that no request has made when they were to be hit */
   private readonly missed = new Set<string>()
 
@@ -52,27 +56,23 @@ export class Asking {
   async askAll(questions: readonly Pending[], watchesIdle = false): Promise<void> {
     const { bench } = this
     let open = [...questions]
-    let hasAskedAlone = false
     while (!bench.isOver) {
       open = open.filter((one) => this.isWorthAsking(one))
       const together = open.filter(({ isAlone }) => !isAlone)
       const isIdleDue = watchesIdle && !this.hasWatchedIdle && (together.length > 0 || open.length === 0)
       const chosen = together.length > 0 || isIdleDue ? together : open.slice(0, 1)
       if (chosen.length === 0 && !isIdleDue) return
-      const isOneOfMany = together.length === 0 && (open.length > 1 || hasAskedAlone)
-      hasAskedAlone ||= together.length === 0
-      const again = await this.ask(bench.isBrief ? this.shortened(chosen, isOneOfMany) : chosen, isIdleDue)
+      const again = await this.ask(bench.isBrief ? this.shortened(chosen) : chosen, isIdleDue)
       open = [...again, ...open.filter((one) => !chosen.includes(one))]
     }
   }
 
-  /** Questions that each need a round of their own wait less long, and none waits beyond the budget. */
-  private shortened(chosen: readonly Pending[], isOneOfMany: boolean): Pending[] {
+  /** Only one question gets a long round of its own, and further ones wait less long. None waits beyond the budget. */
+  private shortened(chosen: readonly Pending[]): Pending[] {
     const { bench } = this
-    // A silence still has to outlast the common timeout of 5 s, or that would look like none.
-    const shareOf = ({ question }: Pending): number => (question.kind === 'silence' ? 1.5 : 1)
-    const mostMs = (one: Pending): number => (isOneOfMany ? shareOf(one) * bench.shortWaitMs : Infinity)
-    return chosen.map((one) => ({ ...one, patienceMs: Math.min(one.patienceMs, bench.leftMs, mostMs(one)) }))
+    const isShort = chosen[0]?.isAlone && this.hasWaitedAlone
+    const mostMs = Math.min(bench.leftMs, isShort ? ALONE_SHARE * bench.section.longestMs : Infinity)
+    return chosen.map((one) => ({ ...one, patienceMs: Math.min(one.patienceMs, mostMs) }))
   }
 
   private isWorthAsking({ question: { target }, isAlone, isOptional }: Pending): boolean {
@@ -93,6 +93,7 @@ export class Asking {
     const isIdle = watchesIdle && round.exits.length === 0 && deferred.every(({ isAlone }) => isAlone)
     const areAllUsed = isIdle && (await launcher.useAllLinks())
     await this.untilOver(round, launcher, isIdle)
+    this.hasWaitedAlone ||= chosen[0]?.isAlone === true && round.nowMs() > ALONE_SHARE * bench.section.longestMs
     this.hasWatchedIdle ||= (areAllUsed && round.exits.length === 0) || (watchesIdle && chosen.length === 0)
     await this.finish(round, chosen, launched)
     if (bench.halt.reason) return []
@@ -112,7 +113,9 @@ export class Asking {
     ]
     // The requests that others need may fill a cache, and a restart may end their sessions. So both orders are tried.
     // A call that has not come may be behind a cache that has filled up meanwhile.
-    const cached = chosen.filter(({ question, misses }) => question.target.isCached || (bench.isBrief && misses))
+    const cached = chosen.filter(
+      ({ question, misses }) => question.target.isCached || (bench.isBrief && misses && question.kind !== 'connect'),
+    )
     const emptyCaches = (): Promise<void> => bench.restart(cached.map(({ question }) => question.target))
     const restartsFirst = cached.some(({ misses }) => misses)
     if (restartsFirst) await emptyCaches()
@@ -155,7 +158,7 @@ export class Asking {
     const reconnecting = launched.find(({ pending }) => mayStayDisconnected(pending.question))
     const watchedMs = bench.isBrief ? Math.min(bench.section.longestMs, RECONNECTS_WITHIN_MS) : RECONNECTS_WITHIN_MS
     const { leftOut, hasRestarted } = await (this.aftermath?.recover(round, targets, reconnecting && watchedMs) ??
-      bench.recover(targets, reconnecting && (() => watchedMs)))
+      bench.recover(targets, reconnecting && { patience: () => watchedMs }))
     // A call that a restart doesn't bring back either says nothing about the connection.
     const isBack = reconnecting && (!hasRestarted || (await bench.comesAgain(reconnecting.pending.question.target)))
     const crashed = bench.takeCrashed()
@@ -183,7 +186,9 @@ export class Asking {
   private afterMiss(pending: Pending): Pending[] {
     const { kind, target } = pending.question
     const misses = (pending.misses ?? 0) + 1
-    if (misses < MISSES_MAX) return [{ ...pending, misses }]
+    // Another request has left a connection that the call could use.
+    const needsIdleLink = this.bench.isBrief && kind === 'connect'
+    if (misses < MISSES_MAX) return [{ ...pending, misses, isAlone: pending.isAlone || needsIdleLink }]
     if (kind === 'reset') this.missed.add(keyOf(target))
     return []
   }

@@ -56,8 +56,18 @@ export interface Watch {
   watchedMs: number
 }
 
-/** Returns for how long a request is sent again, given what its latest sending has done. */
-export type Patience = (last: Trace) => number
+export interface Watching {
+  /** Returns for how long the request is sent again, given what its latest sending has done. */
+  patience(this: void, last: Trace): number
+  /** of the calls that it has to make */
+  keys: readonly string[]
+  /** a good answer counts even without these calls */
+  isAnswerEnough: boolean
+  /** gets the keys of those that a sending has not made */
+  leftOut: Set<string>
+  /** is sent in place of a request of its name with new values */
+  again: HeldRequest | undefined
+}
 
 export class Bench implements RoundContext {
   readonly section: TimeoutsSection
@@ -205,28 +215,20 @@ export class Bench implements RoundContext {
     return 'error' in request ? null : request
   }
 
-  /**
-   * Sends the requests of these calls without a fault until they work as before, and restarts the callers if they don't.
-   * @param byItself the time until that restart
-   * @param needsCalls false = a good answer is enough
-   */
-  async recover(
-    targets: readonly Target[],
-    byItself: Patience = () => BY_ITSELF_MS,
-    needsCalls = true,
-  ): Promise<Recovery> {
+  /** Sends the requests of these calls without a fault until they work as before, and restarts the callers if they don't. */
+  async recover(targets: readonly Target[], how: Partial<Watching> = {}): Promise<Recovery> {
+    const { patience = () => BY_ITSELF_MS, isAnswerEnough = false } = how
     const leftOut = new Set<string>()
     const cured = new Map<string, Watch>()
     let hasRestarted = false
     for (const [name, own] of Map.groupBy(targets, ({ request }) => request)) {
       if (name === null || this.broken.has(name)) continue
-      // A good answer is not enough: behind an open breaker, a fallback may give it.
-      const keys = own.flatMap((target) => (target.isCached || !needsCalls ? [] : keyOf(target.behind[0] ?? target)))
-      const watch = await this.untilWorking(name, keys, byItself, leftOut)
+      // Behind an open breaker, a fallback may give a good answer.
+      const keys = own.flatMap((one) => (one.isCached && !isAnswerEnough ? [] : keyOf(one.behind[0] ?? one)))
+      const watch = await this.untilWorking(name, { ...how, patience, keys, leftOut })
       if (watch.works) continue
       hasRestarted = true
-      await this.restart(own, true)
-      const { works } = await this.untilWorking(name, [], () => this.afterRestartMs)
+      const works = await this.worksAfterRestart(name, own, isAnswerEnough ? [] : keys)
       if (works && watch.last.sending.answer?.outcome !== 'ok') cured.set(name, watch)
       if (works || this.halt.reason || (this.isBrief && this.isOver)) continue
       this.broken.add(name)
@@ -238,7 +240,8 @@ export class Bench implements RoundContext {
   /** Whether the request of a call makes it again, after a restart. */
   async comesAgain(target: Target): Promise<boolean> {
     if (this.broken.has(target.request!)) return false
-    return (await this.untilWorking(target.request!, [keyOf(target)], () => this.afterRestartMs)).works
+    return (await this.untilWorking(target.request!, { keys: [keyOf(target)], patience: () => this.afterRestartMs }))
+      .works
   }
 
   /** Restarts the services that make these calls, or the calls that lead to them. */
@@ -256,19 +259,17 @@ export class Bench implements RoundContext {
     return Math.max(0, ...lives.map(({ startedNs, readyNs }) => ((readyNs ?? startedNs) - startedNs) / 1e6))
   }
 
-  /**
-   * Sends a request without a fault until it gets a good answer, and makes the calls with these keys.
-   * @param leftOut gets the keys of those that a sending has not made
-   */
-  async untilWorking(name: string, keys: string[], patience: Patience, leftOut?: Set<string>): Promise<Watch> {
+  /** Sends a request without a fault until it works, by default only once. */
+  async untilWorking(name: string, how: Partial<Watching> = {}): Promise<Watch> {
+    const { patience = () => 0, keys = [], leftOut, isAnswerEnough, again } = how
     const beganMs = performance.now()
     const result = (works: boolean): Watch => ({ works, last: this.lastPlain!, watchedMs: performance.now() - beganMs })
     for (let waitMs = AGAIN_AFTER_MS; !this.halt.reason; waitMs = Math.min(2 * waitMs, AGAIN_AFTER_MS_MAX)) {
-      const request = await this.prepare(name)
+      const request = again?.name === name ? again : await this.prepare(name)
       const expected = this.lateKeysOf(name).filter((key) => keys.includes(key))
       const { sending, calls } = (request && (await this.sendPlain(request, 'aside', expected))) ?? {}
       const lacking = keys.filter((key) => !calls?.some((call) => keyOf(call) === key))
-      if (sending?.answer?.outcome === 'ok' && lacking.length === 0) return result(true)
+      if (sending?.answer?.outcome === 'ok' && (isAnswerEnough || lacking.length === 0)) return result(true)
       if (sending?.answer) for (const key of lacking) leftOut?.add(key)
       if (sending?.answer?.outcome !== 'ok') this.sender.forget({ keepsSetup: false }) // a restart may have ended the session
       const endMs = Math.min(beganMs + patience(this.lastPlain!), this.isBrief ? this.endMs : Infinity)
@@ -276,6 +277,17 @@ export class Bench implements RoundContext {
       await this.halt.orAfter(waitMs)
     }
     return result(false)
+  }
+
+  /** A brief measurement first restarts only the services that make the calls, because services start one after another. */
+  private async worksAfterRestart(name: string, targets: readonly Target[], keys: string[]): Promise<boolean> {
+    const direct = targets.map((target) => ({ ...target, outer: [] }))
+    if (this.isBrief && this.callersOf(direct).length < this.callersOf(targets).length) {
+      await this.restart(direct, true)
+      if ((await this.untilWorking(name, { keys, patience: () => AGAIN_AFTER_MS_MAX })).works) return true
+    }
+    await this.restart(targets, true)
+    return (await this.untilWorking(name, { patience: () => this.afterRestartMs })).works
   }
 
   private get afterRestartMs(): number {

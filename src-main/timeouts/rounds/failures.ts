@@ -35,6 +35,7 @@ const say = message.timeouts.run
 
 /** A link is costly once a question about it has taken this long, with the recovery. */
 const COSTLY_FROM_MS = 2_000
+const SLOW_RESTART_MS = 500
 
 type Kind = 'reset' | 'error' | 'throttled' | 'refused' | BadAnswerKind
 
@@ -111,8 +112,18 @@ export class FailureQuestions {
   /** Each call is reset. Of the routes of a link, only one gets any other fault that has been costly there. */
   private isAffordable(kind: Kind, target: Target): boolean {
     if (kind === 'reset' || !isByRoute(target)) return true
-    if (target.isCached && kind !== 'error' && this.bench.restartMs([target]) > COSTLY_FROM_MS) return false
-    return !this.costly.get(target.link)?.has(kind)
+    return (kind === 'error' || !this.needsSlowRestart(target)) && !this.costly.get(target.link)?.has(kind)
+  }
+
+  /** Whether each question about a call costs a restart, to empty a cache or to undo its harm, and that takes long. */
+  private needsSlowRestart(target: Target): boolean {
+    const { bench } = this
+    const failed = [target, ...target.behind].map(keyOf)
+    const isHarmful = bench.survey.asked.some(
+      ({ sending: { question, lasts }, exits }) =>
+        question!.kind === 'reset' && failed.includes(keyOf(question!.target)) && (lasts || exits.length > 0),
+    )
+    return (target.isCached || isHarmful) && bench.restartMs([target]) > SLOW_RESTART_MS
   }
 
   private async failEachLink(kind: 'reset' | 'error'): Promise<void> {
@@ -120,7 +131,7 @@ export class FailureQuestions {
     const uses = usesOf(bench.survey, bench.section.links ?? linkNames(bench.plan.cluster))
     for (const [link, own] of Map.groupBy(uses, (use) => use.link)) {
       const isCheap = (use: Target): boolean =>
-        this.applies(kind, use) && !use.isLate && !this.costly.get(link)?.has(kind)
+        this.applies(kind, use) && !use.isLate && !this.needsSlowRestart(use) && !this.costly.get(link)?.has(kind)
       const chosen: Target[] = []
       for (const use of own) if ((kind === 'reset' || isCheap(use)) && (await this.canRepeat(use))) chosen.push(use)
       await this.failingLinks.ask(chosen, kind)
@@ -132,7 +143,7 @@ export class FailureQuestions {
     const { bench } = this
     if (bench.section.requests.includes(request!)) return true
     const isSetup = bench.plan.workload.requests.some((one) => one.name === request && one.isSetup)
-    return isSetup && !bench.isOver && (await bench.untilWorking(request!, [], () => 0)).works
+    return isSetup && !bench.isOver && (await bench.untilWorking(request!)).works
   }
 
   /** A caller with a link that it has not used yet may do so only if another service is down. */
@@ -142,7 +153,9 @@ export class FailureQuestions {
       (bench.section.links ?? linkNames(bench.plan.cluster)).some(
         (link) => callerOf(link) === caller && !bench.survey.targets.some((target) => target.link === link),
       )
-    const direct = bench.survey.targets.filter((one) => one.request !== null && !one.isLate && !one.behind[0])
+    const direct = bench.survey.targets.filter(
+      (one) => one.request !== null && !one.isLate && !one.behind[0] && !this.needsSlowRestart(one),
+    )
     for (const [link, [target]] of Map.groupBy(direct.filter(isByRoute), (one) => one.link))
       if (!bench.isOver && hasUnusedLink(callerOf(link))) await this.fail('refused', target!)
     await this.failEachCall('reset')
@@ -166,7 +179,8 @@ export class FailureQuestions {
   /** A body or a connection without a timeout shows only beside a much shorter timeout for the answer. */
   private async otherWaits(): Promise<Pending[]> {
     const { bench } = this
-    const isTelling = ({ call }: Measured): boolean =>
+    const isTelling = ({ target, call }: Measured): boolean =>
+      !this.needsSlowRestart(target) &&
       (call.waits.answer!.ms ?? Infinity) < bench.shortWaitMs &&
       call.kind !== 'delivery' &&
       !call.deadline?.ms &&

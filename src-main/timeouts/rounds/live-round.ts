@@ -31,6 +31,8 @@ export interface RoundContext {
 
 export class LiveRound implements Disposable {
   readonly sendings: Sending[] = []
+  /** by sending */
+  readonly requests: (HeldRequest | null)[] = []
   /** These four are as of the last look. */
   traces: Trace[] = []
   calls: RoundCall[] = []
@@ -206,6 +208,7 @@ export class LiveRound implements Disposable {
     names.learn(request?.values ?? [])
     void request?.send(USER_WAITS_MS, user.signal).then((answer) => user.signal.aborted || (sending.answer = answer))
     this.users.push(user)
+    this.requests.push(request)
     return this.sendings.push(sending) - 1
   }
 

@@ -46,6 +46,7 @@ async function web() {
   const { Redis } = await import('ioredis')
   const options = { commandTimeout: TIMEOUT_MS, retryStrategy: () => 20, maxRetriesPerRequest: 0 }
   const cache = new Redis(env.REDIS_URL, options).on('error', () => {})
+  const books = new Map()
   let star
   return {
     '/login': async () => ({ token: `token-${(await get(env.USERS)).value}` }),
@@ -56,6 +57,8 @@ async function web() {
     // A circuit breaker, and a caller that remembers a single error.
     '/guarded': pausingAfter(3, env.REVIEWS),
     '/remembering': pausingAfter(1, env.RATES),
+    // It keeps the promise of each book, also one that has failed.
+    '/book': ({ search }) => books.get(search) ?? books.set(search, get(env.BOOKS)).get(search),
     // The fallback is only for a service that is down, and has no timeout.
     '/switching': () =>
       get(env.MAIN).catch((error) =>

@@ -8,7 +8,7 @@ services:
       PRICES: http://${prices}
       REVIEWS: http://${reviews}
       RATES: http://${rates}
-      STOCK: http://${stock}
+      BOOKS: http://${books}
       MAIN: http://${main}
       SPARE: http://${spare}
       ATLAS: http://${atlas}
@@ -20,6 +20,7 @@ services:
   prices: { run: node app.mjs }
   reviews: { run: node app.mjs }
   rates: { run: node app.mjs }
+  books: { run: node app.mjs }
   stock: { run: node app.mjs }
   main: { run: node app.mjs }
   spare: { run: node app.mjs }
@@ -34,6 +35,7 @@ requests:
   careless: { to: web, http: GET /careless }
   guarded: { to: web, http: GET /guarded }
   remembering: { to: web, http: GET /remembering }
+  book: { to: web, http: "GET /book?id=${uuid}" }
   switching: { to: web, http: GET /switching }
   star: { to: web, http: GET /star }
   time: { to: web, http: "GET /time?token=${token}" }
