@@ -156,7 +156,7 @@ export class Asking {
     bench.keep(round)
     if (!isCalm) await bench.restart(targets, true)
     const reconnecting = launched.find(({ pending }) => mayStayDisconnected(pending.question))
-    const watchedMs = bench.isBrief ? Math.min(bench.section.longestMs, RECONNECTS_WITHIN_MS) : RECONNECTS_WITHIN_MS
+    const watchedMs = RECONNECTS_WITHIN_MS
     const { leftOut, hasRestarted } = await (this.aftermath?.recover(round, targets, reconnecting && watchedMs) ??
       bench.recover(targets, reconnecting && { patience: () => watchedMs }))
     // A call that a restart doesn't bring back either says nothing about the connection.
