@@ -60,7 +60,9 @@ function loadOf(description: Description | null): object[] {
   if (description?.client.kind === 'named') {
     const count = namedRequestsOf(description).filter(isMixed).length
     const rate = upToText(Math.min(RATE_MAX, Math.max(RATE_MIN, count * RATE_PER_REQUEST)))
-    return [{ name: USERS, rate, arrivals: 'constant', client: timeouts(Math.max(waitsMs, withinMs) + MARGIN_MS / 2) }]
+    // A group can't have the name of a node.
+    const name = description.services.some((one) => one.name === USERS) ? `all_${USERS}` : USERS
+    return [{ name, rate, arrivals: 'constant', client: timeouts(Math.max(waitsMs, withinMs) + MARGIN_MS / 2) }]
   }
   const shared = { keys: 5, keyPrefix: 'shared' }
   const impatient = timeouts(withinMs)
