@@ -58,15 +58,19 @@ const IN_FAILED_TRANSACTION = '25P02'
 /** A request that a proxy in front ends after this time has waited too. */
 const WAIT_MS_MIN = 1_000
 
-/** A request goes on failing after the fault. If an outer caller stops calling in the same way, the inner one gets no work. */
+/**
+ * A request goes on failing after the fault. If an outer link or the one before a fallback falls silent in the same way,
+ * this one only gets no work.
+ */
 export function findLastingDamage(facts: Facts, subject: Subject): Fact[] {
-  const { link, request } = subject.call
+  const { link, request, fallback_of: failed } = subject.call
+  const before = [...(failed ? [failed.link] : []), ...outerLinks(facts, request, link)]
   const stopsCalling = (one: string): boolean =>
     subjectsOn(facts, one).some((other) => reactionsOf(other).some(({ lasts }) => lasts?.calls_again === false))
   return reactionsOf(subject).flatMap((reaction): Fact[] => {
     const { kind: faultKind, lasts } = reaction
     if (!lasts) return []
-    const own = (lasts.calls_again ? undefined : outerLinks(facts, request, link).findLast(stopsCalling)) ?? link
+    const own = (lasts.calls_again ? undefined : before.findLast(stopsCalling)) ?? link
     const [kind, ownTitle] = nameOfDamage(facts, own, reaction, lasts)
     const [caller, called] = endsOf(own)
     const why = lasts.calls_again ? lasts.error && say.stillError(called, lasts.error) : say.noCall(caller, called)

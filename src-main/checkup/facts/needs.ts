@@ -2,7 +2,10 @@
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { roughMs } from '@shared/result/words/waits'
 import type { NestedCall } from '@shared/timeouts/timeouts'
+import type { Subject } from '../../timeouts/analysis/flags'
+import { TOLERANCE } from '../../timeouts/analysis/waits'
 import { needsOf, promisesOf } from '../base-plan'
 import {
   experimentsFor,
@@ -184,13 +187,14 @@ export function findNeeds(facts: Facts, dependences: readonly Dependence[]): Fac
       const { sentence, link: own, isCertain, evidence } = dependence.reason
       const names = requestsWith((one) => one.kind === 'needless' && one.reason.link === own)
       const gaps = failures.flatMap((one) => experimentsFor(facts, one)).map((id) => `fallback-gap:${id}`)
-      const usual = advice['fallback-gap']
+      const late = whoLeftFirst(facts, shown)
+      const usual = late ? say.leaveTime : advice['fallback-gap']
       return [
         {
           ...{ ...shared, kind: 'fallback-gap', place: own, link: own, ...(evidence && { evidence }) },
           otherIds: isCertain && own === link ? gaps : [...gaps, ...asNeed],
           title: (isCertain ? title.fallbackGap : say.title.needless)(names, calleeOf(own)),
-          seen: [tellOutcome(shown), sentence],
+          seen: [tellOutcome(shown), ...(late ? [say.gaveUp(late.caller, roughMs(late.timeoutMs))] : []), sentence],
           advice: isCertain ? usual : message.grammar.sentences([usual, say.ifIntended(request, service)]),
         },
       ]
@@ -213,4 +217,10 @@ export function findNeeds(facts: Facts, dependences: readonly Dependence[]): Fac
       },
     ]
   })
+}
+
+/** Returns the outer caller whose timeout has ended a request during a silence, so that no fallback had time to finish. */
+function whoLeftFirst(facts: Facts, { link, kind, user, subject }: Outcome): Subject['outer'] {
+  const outer = (subject ?? subjectsOn(facts, link)[0])?.outer
+  return kind === 'silence' && outer && user.after_ms >= outer.timeoutMs * (1 - TOLERANCE) ? outer : null
 }

@@ -56,12 +56,15 @@ export const checkupFacts = {
   fallbackOf: (call: string) => `It is the fallback for ${call}.`,
   sent: (caller: string, call: string, attempts: number) => `${caller} sent ${call} ${plural(attempts, 'time')}`,
   retriedEarly: (caller: string, call: string, retries: number, pauseMs: number, askedMs: number) =>
-    `${call} asked for a pause of ${duration(askedMs)}. ${caller} repeated it ${plural(retries, 'time')} before that had passed, first after ${duration(pauseMs)}.`,
+    `${call} asked for a pause of ${duration(askedMs)}. ${caller} repeated it ${plural(retries, 'time')} without waiting that long, first after ${duration(pauseMs)}.`,
   /** Each says why a failure is needless. */
   needless: {
     isCache: (cache: string, origin: string) => `${cache} acts as a cache: after a miss, the request calls ${origin}.`,
     isLate: (service: string) => `Without a fault, its answer doesn’t wait for ${service}.`,
   },
+  gaveUp: (outer: string, ms: number) => `${outer} had given up after ${duration(ms)}.`,
+  leaveTime:
+    'Give the call a timeout of its own, which leaves its fallback time to finish before the outer caller gives up.',
   ifIntended: (request: string, service: string) =>
     `If ${request} can’t work without ${service}, list that under promises.needs.`,
   underLoad: (command: string) => `Few users may notice it, and no load has shown it yet. To try that, run: ${command}`,

@@ -48,11 +48,13 @@ export const checkupFacts: typeof en.checkupFacts = {
   fallbackOf: (call) => `它是 ${call} 的备用调用。`,
   sent: (caller, call, attempts) => `${caller} 把 ${call} 发送了 ${attempts} 次`,
   retriedEarly: (caller, call, retries, pauseMs, askedMs) =>
-    `${call} 要求暂停 ${duration(askedMs)}。${caller} 在此之前就重试了 ${retries} 次，第一次只隔了 ${duration(pauseMs)}。`,
+    `${call} 要求暂停 ${duration(askedMs)}。${caller} 没有等够就重试了 ${retries} 次，第一次只隔了 ${duration(pauseMs)}。`,
   needless: {
     isCache: (cache, origin) => `${cache} 起缓存的作用：未命中时，该请求会调用 ${origin}。`,
     isLate: (service) => `无故障时，它的响应并不等待 ${service}。`,
   },
+  gaveUp: (outer, ms) => `${outer} 在 ${duration(ms)} 后已经放弃。`,
+  leaveTime: '为这个调用单独设置超时，让降级能在上游放弃之前完成。',
   ifIntended: (request, service) => `如果 ${request} 确实离不开 ${service}，请把它列入 promises.needs。`,
   underLoad: (command) => `可能很少有用户察觉，也还没有在负载下出现过。要试一试，请运行：${command}`,
 }

@@ -45,6 +45,10 @@ describe('a well-built system', () => {
   })
 })
 
+it('examines a system with a service that has the usual name of the load', async () => {
+  expect((await concludeFrom({ page: [{ link: 'web->users' }] })).expected).toEqual(['hard-dependency:users'])
+})
+
 describe('waits', () => {
   it('names a missing timeout once, at its own link, with the request, the call and the figures', async () => {
     const db: DrawnCall = {
@@ -209,6 +213,14 @@ describe('damage', () => {
     expect((await concludeFrom(nested({ after }, { after }))).ids).toEqual(['never-calls-again:web->api'])
   })
 
+  it('blames only the call before a fallback if both have stopped', async () => {
+    const after = { reset: lasting({}) }
+    const spare = { link: 'web->spare', after, fallback_of: { link: 'web->pay', call: 'GET /item' } }
+    expect((await concludeFrom({ page: [{ link: 'web->pay', after }, spare] })).ids).toEqual([
+      'never-calls-again:web->pay',
+    ])
+  })
+
   it('names a consumer that doesn’t reconnect', async () => {
     const consuming = { link: 'mailer->queue', protocol: 'amqp', is_late: true, user: GOOD } as const
     const requests = {
@@ -278,6 +290,17 @@ describe('a request that fails without a service', () => {
   ])('needs it if %s', async (_why, requests) => {
     const { ids, needs } = await concludeFrom(requests)
     expect([ids, Object.keys(needs!)]).toEqual([[], [Object.keys(requests)[0]]])
+  })
+
+  it('is told to shorten its wait if the outer caller leaves before the fallback has finished', async () => {
+    const { first } = await concludeFrom(
+      nested({}, { timeoutMs: 800, user: GOOD, after: { silence: { user: { after_ms: 1_010 } } } }),
+    )
+    expect([first.id, first.sentence]).toEqual([
+      'fallback-gap:api->pay',
+      expect.stringContaining('web had given up after 1 s'),
+    ])
+    expect(String(first.advice)).toContain('a timeout of its own')
   })
 
   it('may do so if the description lists that need, and has a new dependency otherwise', async () => {
