@@ -122,6 +122,10 @@ export function outerLinks({ timeouts }: Facts, request: string | null, link: st
 export const traitsOn = ({ timeouts }: Facts, link: string) =>
   traitsOf(timeouts.links.find((one) => one.link === link)?.protocol)
 
+/** Returns the service that a request is sent to. */
+export const entryOf = ({ timeouts, basis }: Facts, request: string): string | null =>
+  [...timeouts.requests, ...basis.plan.workload.requests].find(({ name }) => name === request)?.to ?? null
+
 export const isRead = ({ basis }: Facts, request: string): boolean =>
   basis.plan.workload.requests.some((one) => one.name === request && one.isRead)
 

@@ -7,7 +7,7 @@ import type { BlindSpot } from '@shared/run/blind-spots'
 import type { Reliance } from '@shared/vocabulary/checkup'
 import { requestsSent } from '@shared/workload/workload'
 import { needsOf, promisesOf } from '../base-plan'
-import { type Fact, type Facts, isRead, subjectsOn, traitsOn, unique } from './fact'
+import { entryOf, type Fact, type Facts, isRead, subjectsOn, traitsOn, unique } from './fact'
 import type { Dependence } from './needs'
 import { isBystander } from './uses'
 
@@ -18,16 +18,15 @@ const HARMLESS: readonly Reliance[] = ['optional', 'unused', 'not-seen']
 export function matrixOf(facts: Facts, dependences: readonly Dependence[], found: readonly Fact[]): Matrix | undefined {
   const { timeouts, basis } = facts
   const called = linkNames(basis.plan.cluster).map(calleeOf)
-  const measured = [...requestsSent(basis.plan), ...timeouts.requests].map(({ name }) => name)
+  const measured = [...requestsSent(basis.plan).map(({ name }) => name), ...dependences.map(({ request }) => request)]
   const requests = basis.plan.workload.requests.filter(({ name }) => measured.includes(name))
-  const entryOf = (request: string) => timeouts.requests.find(({ name }) => name === request)?.to
   const services = basis.plan.cluster.services
     .map(({ name }) => name)
-    .filter((service) => called.includes(service) && requests.some(({ name }) => entryOf(name) !== service))
+    .filter((service) => called.includes(service) && requests.some(({ name }) => entryOf(facts, name) !== service))
   const unverified = unverifiedWrites(facts, dependences)
 
   function cellOf(request: string, service: string): Reliance {
-    if (entryOf(request) === service) return 'entry'
+    if (entryOf(facts, request) === service) return 'entry'
     const own = found.filter(
       ({ requests: names, fault }) => names.includes(request) && calleeOf(fault.link) === service,
     )
@@ -44,7 +43,7 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
     if (kinds.length > 0) return kinds.includes('not-seen') ? 'not-seen' : 'optional'
     if (isBystander(timeouts, request, service)) return 'unused'
     // It calls the service only as a fallback.
-    return entryOf(request) === undefined ? 'not-seen' : 'optional'
+    return timeouts.requests.some(({ name }) => name === request) ? 'optional' : 'not-seen'
   }
 
   const rows = requests.map(({ name }) => ({ name, cells: services.map((service) => cellOf(name, service)) }))
@@ -77,7 +76,7 @@ export function unverifiedWrites(facts: Facts, dependences: readonly Dependence[
     plan.workload.checks?.some(({ kind, each, isImplied }) => kind === 'effect' && each === request && !isImplied) ??
     false
   const mayStore = ({ request, link }: Dependence): boolean => {
-    const { calls } = facts.timeouts.requests.find(({ name }) => name === request)!
+    const { calls = [] } = facts.timeouts.requests.find(({ name }) => name === request) ?? {}
     const { callsApplication } = traitsOn(facts, link)
     const hasFallback = subjectsOn(facts, link).some(({ call }) => call.after.reset?.fallbacks.length)
     const isMade = (name: string | null): boolean => calls.some((row) => row.link === link && row.call === name)

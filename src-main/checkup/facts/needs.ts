@@ -8,6 +8,7 @@ import type { Subject } from '../../timeouts/analysis/flags'
 import { TOLERANCE } from '../../timeouts/analysis/waits'
 import { needsOf, promisesOf } from '../base-plan'
 import {
+  entryOf,
   experimentsFor,
   type Fact,
   type Facts,
@@ -17,6 +18,7 @@ import {
   outcomesOn,
   outerLinks,
   PLAIN_KINDS,
+  reactionsOf,
   subjectsOn,
   tellOutcome,
   traitsOn,
@@ -46,12 +48,16 @@ interface Reason {
 }
 
 /** Returns one for each request and each link that it uses. No request depends on the service that it is sent to. */
-export const findDependences = (facts: Facts): Dependence[] =>
-  facts.timeouts.requests.flatMap(({ name, to }) =>
-    unique(usualCalls(facts, name).map(({ link }) => link))
-      .filter((link) => calleeOf(link) !== to)
-      .map((link) => dependenceOf(facts, name, link)),
-  )
+export function findDependences(facts: Facts): Dependence[] {
+  const { basis, timeouts } = facts
+  return basis.plan.workload.requests.flatMap(({ name }) => {
+    // Only `uses` has the requests that prepare others, such as a login.
+    const used = [...usualCalls(facts, name), ...(timeouts.uses ?? []).filter(({ request }) => request === name)]
+    return unique(used.map(({ link }) => link))
+      .filter((link) => calleeOf(link) !== entryOf(facts, name))
+      .map((link) => dependenceOf(facts, name, link))
+  })
+}
 
 function dependenceOf(facts: Facts, request: string, link: string): Dependence {
   const outcomes = outcomesOf(facts, request, link)
@@ -109,6 +115,18 @@ function survivesOtherFault(facts: Facts, failures: Outcome[]): Reason | undefin
 }
 
 const REASONS: ((facts: Facts, request: string, link: string) => Reason | undefined)[] = [
+  /** The request has a fallback that neither a reset nor an error leads to, so only a refused connection does. */
+  (facts, request, link) => {
+    const reactions = subjectsOn(facts, link).flatMap(reactionsOf)
+    if (!subjectsOn(facts, link).some(({ call }) => call.waits.refused)) return undefined
+    const fallback = facts.subjects.find(
+      ({ call }) => call.request === request && call.fallback_of?.link === link,
+    )?.call
+    if (!fallback || reactions.some(({ fallbacks }) => fallbacks.length > 0)) return undefined
+    const sentence = say.needless.onlyIfDown(calleeOf(link), calleeOf(fallback.link))
+    return { sentence, link, isCertain: true, evidence: { links: [fallback.link] } }
+  },
+
   /** A read gets by without looking into a cache, but not without filling it. Other stores may hold data of both kinds. */
   (facts, request, link) => {
     if (traitsOn(facts, link).dataIn !== 'keys' || !isRead(facts, request)) return undefined
@@ -133,7 +151,7 @@ const REASONS: ((facts: Facts, request: string, link: string) => Reason | undefi
   /** Nobody waits for the call. A publish without a confirmation is different: refusing the request then is honest. */
   (facts, request, link) => {
     const calls = usualCalls(facts, request).filter((one) => one.link === link)
-    if (calls.some(({ is_awaited, no_wait }) => is_awaited || no_wait)) return undefined
+    if (calls.length === 0 || calls.some(({ is_awaited, no_wait }) => is_awaited || no_wait)) return undefined
     return { sentence: say.needless.isLate(calleeOf(link)), link, isCertain: false }
   },
 

@@ -51,7 +51,7 @@ export function resultOfFacts(report: Report, basis: Basis): FactsResult {
     ...findNeeds(facts, dependences),
   ]
   const groups = Map.groupBy(found, idOf)
-  const entries = Array.from(groups.values(), (alike) => entryOf(facts, alike, [...groups.keys()], report.run))
+  const entries = Array.from(groups.values(), (alike) => weaknessOf(facts, alike, [...groups.keys()], report.run))
   const [matrix, needs] = [matrixOf(facts, dependences, found), likelyNeeds(facts, dependences)]
   return {
     rows: entries.map(({ row }) => row),
@@ -70,7 +70,7 @@ const rankOf = ({ isExpected, link, fault }: Fact): number =>
   2 * Number(isExpected ?? false) + Number(link !== fault.link)
 
 /** @param ids those of all weaknesses, which no other one may claim */
-function entryOf(facts: Facts, alike: Fact[], ids: string[], run: string): { weakness: Weakness; row: CheckupRow } {
+function weaknessOf(facts: Facts, alike: Fact[], ids: string[], run: string): { weakness: Weakness; row: CheckupRow } {
   const quoted = alike.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!
   const { kind, title, link, fault, isExpected } = quoted
   const id = idOf(quoted)

@@ -60,6 +60,8 @@ export const checkupFacts = {
   /** Each says why a failure is needless. */
   needless: {
     isCache: (cache: string, origin: string) => `${cache} acts as a cache: after a miss, the request calls ${origin}.`,
+    onlyIfDown: (service: string, fallback: string) =>
+      `It falls back on ${fallback} only if ${service} refuses connections.`,
     isLate: (service: string) => `Without a fault, its answer doesn’t wait for ${service}.`,
   },
   gaveUp: (outer: string, ms: number) => `${outer} had given up after ${duration(ms)}.`,

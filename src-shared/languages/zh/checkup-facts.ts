@@ -51,6 +51,7 @@ export const checkupFacts: typeof en.checkupFacts = {
     `${call} 要求暂停 ${duration(askedMs)}。${caller} 没有等够就重试了 ${retries} 次，第一次只隔了 ${duration(pauseMs)}。`,
   needless: {
     isCache: (cache, origin) => `${cache} 起缓存的作用：未命中时，该请求会调用 ${origin}。`,
+    onlyIfDown: (service, fallback) => `只有 ${service} 拒绝连接时，它才改用 ${fallback}。`,
     isLate: (service) => `无故障时，它的响应并不等待 ${service}。`,
   },
   gaveUp: (outer, ms) => `${outer} 在 ${duration(ms)} 后已经放弃。`,

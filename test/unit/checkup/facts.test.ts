@@ -5,7 +5,7 @@ import type { Matrix } from '@shared/checkup/weaknesses'
 import { parsePlan } from '@shared/plan/parse'
 import type { LastingDamage, Wait } from '@shared/timeouts/timeouts'
 import { withHarmUnderLoad } from '../../../src-main/checkup/facts/matrix'
-import { concludeFrom, type DrawnCall, type DrawnRequests, FAILED, GOOD, WRONG } from './drawn-facts'
+import { concludeFrom, type DrawnCall, type DrawnRequests, drawTimeouts, FAILED, GOOD, WRONG } from './drawn-facts'
 
 const ENDLESS: Wait = { ms: null, watched_ms: 8_000, seen: 'still-waiting' }
 const AT_ONCE = { attempts: 3, pauses_ms: [1, 1] }
@@ -216,9 +216,19 @@ describe('damage', () => {
   it('blames only the call before a fallback if both have stopped', async () => {
     const after = { reset: lasting({}) }
     const spare = { link: 'web->spare', after, fallback_of: { link: 'web->pay', call: 'GET /item' } }
-    expect((await concludeFrom({ page: [{ link: 'web->pay', after }, spare] })).ids).toEqual([
-      'never-calls-again:web->pay',
-    ])
+    expect(
+      (
+        await concludeFrom({
+          page: [
+            {
+              link: 'web->pay',
+              after: { reset: { ...after.reset, fallbacks: [{ link: spare.link, call: 'GET /item' }] } },
+            },
+            spare,
+          ],
+        })
+      ).ids,
+    ).toEqual(['never-calls-again:web->pay'])
   })
 
   it('names a consumer that doesn’t reconnect', async () => {
@@ -259,6 +269,11 @@ describe('a request that fails without a service', () => {
     ['it gets by after another fault', GAP, 'web->pay'],
     ['it gets by without a whole answer', single({ user: GOOD, after: { cut: { user: FAILED } } }), 'web->pay'],
     ['only an outer caller lacks a fallback', nested({ after: { reset: { user: GOOD } } }, {}), 'web->api'],
+    [
+      'it has a fallback only for refused connections',
+      { page: [{ link: 'web->pay', waits: { refused: { ms: 3, watched_ms: 3, seen: 'answered' } } }, { ...stock, fallback_of: { link: 'web->pay', call: 'GET /item' } }] },
+      'web->pay',
+    ],
     ['the service is a cache', { page: [cache, { ...stock, is_cached: true }] }, 'web->cache'],
     ['only the filling of a cache fails it', { page: [{ ...cache, user: GOOD }, filling] }, 'web->cache'],
     ['its answer doesn’t wait for the call', single({ is_late: true }), 'web->pay'],
@@ -347,6 +362,17 @@ describe('the matrix and the proposed needs', () => {
   it('count a service as needed although a cache hides most calls to it', async () => {
     const { cell, needs } = await concludeFrom(single({ is_cached: true }))
     expect([cell('page', 'pay'), needs]).toEqual(['needed', { page: ['pay'] }])
+  })
+
+  it('have a login, which only prepares other requests', async () => {
+    const requests = { page: [{ link: 'web->pay' }], login: [{ link: 'web->auth' }] }
+    const sent = {
+      page: { to: 'web', http: 'GET /page/${token}' },
+      login: { to: 'web', http: 'POST /login', setup: true, keep: 'token' },
+    }
+    const more = { requests: drawTimeouts({ page: requests.page }).requests }
+    const { cell, needs } = await concludeFrom(requests, { described: { requests: sent }, more })
+    expect([cell('login', 'auth'), needs]).toEqual(['needed', { page: ['pay'], login: ['auth'] }])
   })
 
   it('show that a request suffers under load from a service that it doesn’t use', async () => {
