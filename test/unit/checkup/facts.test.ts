@@ -271,7 +271,12 @@ describe('a request that fails without a service', () => {
     ['only an outer caller lacks a fallback', nested({ after: { reset: { user: GOOD } } }, {}), 'web->api'],
     [
       'it has a fallback only for refused connections',
-      { page: [{ link: 'web->pay', waits: { refused: { ms: 3, watched_ms: 3, seen: 'answered' } } }, { ...stock, fallback_of: { link: 'web->pay', call: 'GET /item' } }] },
+      {
+        page: [
+          { link: 'web->pay', waits: { refused: { ms: 3, watched_ms: 3, seen: 'answered' } } },
+          { ...stock, fallback_of: { link: 'web->pay', call: 'GET /item' } },
+        ],
+      },
       'web->pay',
     ],
     ['the service is a cache', { page: [cache, { ...stock, is_cached: true }] }, 'web->cache'],

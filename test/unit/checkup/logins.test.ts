@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { newFolder } from '../../folder'
 import { checkedUp, type Drawn } from './drawn'
+import { drawTimeouts } from './drawn-facts'
 
 const SYSTEM = `system: 1
 name: Menu
@@ -24,15 +25,20 @@ const LOCKED_OUT: Drawn = {
   withUnsent: { 'unavailability.longest': 4_000, availability: 0.1 },
 }
 
+/** A login only prepares other requests, so the measurement lists its calls only among the uses. */
+const menu = [{ link: 'api->db' }]
+const MEASURED = drawTimeouts({ login: menu, menu }, { requests: drawTimeouts({ menu }).requests })
+const DRAWN: Record<string, Drawn> = { 'db-down': LOCKED_OUT, timeouts: { more: { timeouts: MEASURED } } }
+
 async function checked(promises = '') {
   const file = join(newFolder(), 'system.yaml')
   writeFileSync(file, SYSTEM + promises)
-  return checkedUp(file, (id) => (id === 'db-down' ? LOCKED_OUT : undefined), { only: ['db-down'], isStrict: true })
+  return checkedUp(file, (id) => DRAWN[id], { only: ['db-down'], isStrict: true })
 }
 
-it('the login is the weakness, and nothing is said of the route', async () => {
+it('the login is the weakness, and nothing is said of a route that only waits for it', async () => {
   const { result, row } = await checked()
-  expect(result.weaknesses).toMatchObject([{ id: 'hard-dependency:db', confirmed: true, requests: ['login'] }])
+  expect(result.weaknesses).toMatchObject([{ id: 'hard-dependency:db', confirmed: true, requests: ['login', 'menu'] }])
   expect(`${row('db-down').sentence}`).toMatch(/^For 4 s, no login requests succeeded in time[^;]*$/)
   expect(result.matrix!.requests).toEqual([
     { name: 'login', cells: ['needed'] },
@@ -43,7 +49,7 @@ it('the login is the weakness, and nothing is said of the route', async () => {
 })
 
 it('a login may fail without a service that it needs', async () => {
-  const { result } = await checked('promises: { needs: { login: [db] } }')
+  const { result } = await checked('promises: { needs: { login: [db], menu: [db] } }')
   expect(result.weaknesses!.map(({ id }) => id)).toEqual([])
   expect(result.answer).toBe('passed')
 })
