@@ -79,7 +79,7 @@ export function resultOf(
     ...(unused.length > 0 && { unused_links: unused }),
     ...(graph && { graph }),
     ...diagnosis,
-    ...(measured?.matrix && { matrix: withHarmUnderLoad(measured.matrix, judged.weaknesses) }),
+    ...(measured?.matrix && { matrix: withHarmUnderLoad(measured.matrix, judged) }),
     ...(measured?.needs && { likely_needs: measured.needs }),
     not_examined: [...single.flatMap((one) => one.notExamined), ...diagnosis.not_examined!],
     coverage: coverageOf(basis, state.rows),

@@ -1,6 +1,7 @@
 /** How each request fares without each service: the matrix of a check-up, and what `promises.needs` may list. */
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
-import type { Matrix, Weakness } from '@shared/checkup/weaknesses'
+import type { Checkup } from '@shared/checkup/checkup'
+import type { Matrix } from '@shared/checkup/weaknesses'
 import { message } from '@shared/languages/message'
 import { linkNames } from '@shared/plan/topology/services'
 import type { BlindSpot } from '@shared/run/blind-spots'
@@ -50,19 +51,25 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
   return services.length === 0 ? undefined : { services, requests: rows }
 }
 
-/** Under load, a request can suffer from a service that it can do without. Marks these cells as needless failures. */
-export function withHarmUnderLoad({ services, requests }: Matrix, weaknesses: readonly Weakness[]): Matrix {
-  const suffers = (request: string, service: string): boolean =>
-    weaknesses.some(
-      ({ id, kind, confirmed, requests: names }) =>
-        (kind === 'spreads' || kind === 'crowds-out') &&
-        confirmed &&
-        names.includes(request) &&
-        id.split(/:|->/).at(-1) === service,
-    )
+/** Adds what only a load shows: a request that suffers from a service which it can do without, and a doubtful write. */
+export function withHarmUnderLoad(
+  { services, requests }: Matrix,
+  { weaknesses = [], blind_spots: spots = [] }: Pick<Checkup, 'weaknesses' | 'blind_spots'>,
+): Matrix {
+  const coupled = weaknesses.filter(({ kind, confirmed }) => confirmed && (kind === 'spreads' || kind === 'crowds-out'))
+  const undelivered = spots.filter(({ kind }) => kind === 'undelivered-writes')
+  function cellOf(request: string, service: string, cell: Reliance): Reliance {
+    if (!HARMLESS.includes(cell)) return cell
+    // The id of such a weakness ends with the service, or with a link to it.
+    if (coupled.some((one) => one.requests.includes(request) && one.id.split(/:|->/).at(-1) === service))
+      return 'needless'
+    return undelivered.some(({ names, link }) => names.includes(request) && calleeOf(link!) === service)
+      ? 'unverified'
+      : cell
+  }
   const rows = requests.map(({ name, cells }) => ({
     name,
-    cells: cells.map((cell, at) => (HARMLESS.includes(cell) && suffers(name, services[at]!) ? 'needless' : cell)),
+    cells: cells.map((cell, at) => cellOf(name, services[at]!, cell)),
   }))
   return { services, requests: rows }
 }

@@ -15,13 +15,14 @@ import { markdownOf } from '../../../src-main/report/markdown'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
 import { checkedUp, type Draw, type Drawn } from './drawn'
+import { type DrawnRequests, drawTimeouts } from './drawn-facts'
 
 const SHOP = readFileSync(inRoot('resources/systems/shop.yaml'), 'utf8')
 const REFUSED = { good: 0, error: { error: '503', status: 503, requests: 45 } }
 
 const OUTAGE: Drawn = { requests: { view: REFUSED }, values: { 'unavailability.longest view': 3_000 } }
-const DEGRADED: Drawn = { requests: { view: { ...REFUSED, good: 20 } }, values: { 'availability view': 0.44 } }
 const STUCK: Drawn = { values: { 'recovery.from_heal': 13_000 } }
+const measured = (requests: DrawnRequests): Drawn => ({ more: { timeouts: drawTimeouts(requests) } })
 
 /** @param accepted the lines that are added to the description of the shop */
 async function shop(drawn: Record<string, Drawn> | Draw, accepted = '', options: Parameters<typeof checkedUp>[2] = {}) {
@@ -65,12 +66,17 @@ describe('the lines that the result offers', () => {
 
   it('accept no worse symptom of the same weakness, but a milder one', async () => {
     const strict = { isStrict: true }
-    const [mild, bad] = [await shop({ 'payments-down': DEGRADED }), await shop({ 'payments-down': OUTAGE })]
+    // Behind a cache, only some views fail.
+    const needing = (more: object) => ({
+      timeouts: measured({ view: [{ link: 'gateway->orders', inner: [{ link: 'orders->payments', ...more }] }] }),
+    })
+    const [some, all] = [needing({ is_cached: true }), needing({})]
+    const [mild, bad] = [await shop(some), await shop(all)]
     expect(mild.weaknesses![0]!.id).toBe(bad.weaknesses![0]!.id)
-    const worse = await shop({ 'payments-down': OUTAGE }, pasted(mild), strict)
+    const worse = await shop(all, pasted(mild), strict)
     expect(worse).toMatchObject({ answer: 'failed', accepted: [{ state: 'exceeded' }] })
     expect(pageOf(worse)).toContain('has a worse symptom than the description accepts: outage')
-    expect((await shop({ 'payments-down': DEGRADED }, pasted(bad), strict)).answer).toBe('passed')
+    expect((await shop(some, pasted(bad), strict)).answer).toBe('passed')
   })
 })
 
@@ -168,7 +174,12 @@ describe('too many calls on two links', () => {
   const periods = [{ fault: null, from_ms: 0, to_ms: 1, calls: 45, requests: 45 }]
   const links = LINKS.map((link) => ({ link, speaks: 'http', used_by: null, periods }))
   const control = { requests: { order: {} }, more: { links } } as Drawn
+  const callOn = (link: string, some: string[]) => ({
+    link,
+    ...(some.includes(link) && { after: { error: { attempts: 9, pauses_ms: Array(8).fill(1) } } }),
+  })
   const storms = (...some: string[]): Record<string, Drawn> => ({
+    timeouts: measured({ order: [{ ...callOn('gateway->orders', some), inner: [callOn('orders->payments', some)] }] }),
     'no-fault': control,
     'payments-failing': { values: Object.fromEntries(some.map((link) => [`calls ${link}`, 9])) },
   })

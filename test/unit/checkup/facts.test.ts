@@ -384,7 +384,7 @@ describe('the matrix and the proposed needs', () => {
     const { matrix, first } = await concludeFrom({ ...single({ timeoutMs: null }), home: [{ link: 'web->db' }] })
     const crowded = { ...first, id: 'crowds-out:pay', kind: 'crowds-out' as const, requests: ['home'] }
     const cellsOf = ({ requests }: Matrix) => requests.map(({ cells }) => cells[0])
-    expect([matrix!, withHarmUnderLoad(matrix!, [crowded])].map(cellsOf)).toEqual([
+    expect([matrix!, withHarmUnderLoad(matrix!, { weaknesses: [crowded] })].map(cellsOf)).toEqual([
       ['hangs', 'unused'],
       ['hangs', 'needless'],
     ])
