@@ -258,7 +258,10 @@ function remediesOf(trial: Trial, sources: Sources): Remedy[] {
   const { weakness, lasting, isAftermath } = trial
   const restart = (target: string) => ({ for: '5s', fault: 'restart', down: '0s', target })
   const stopped = lasting.filter(({ fault }) => fault === 'crash' || fault === 'pause')
-  const stuck = isAftermath ? (weakness.service ?? (weakness.link && endsOf(weakness.link)[0])) : undefined
+  // Without a blamed link, these have only the place of the fault, which a restart may not heal.
+  const isVague = ['no-recovery', 'lost-writes', 'lasting-overload'].includes(weakness.kind)
+  const isBlamed = !isVague || Boolean(weakness.link && weakness.service)
+  const stuck = isAftermath && isBlamed ? (weakness.service ?? (weakness.link && endsOf(weakness.link)[0])) : undefined
   return [
     ...(stopped.length > 0 && stopped.length === lasting.length
       ? [

@@ -8,7 +8,7 @@ import { hasId } from './known'
 /** What one row shows of a weakness. */
 export interface Part {
   weakness: Weakness
-  /** among the equally certain parts of a weakness, the highest is quoted */
+  /** of equally certain parts, the highest is quoted. Infinity = known; -Infinity = a symptom that a known one explains */
   weight: number
   /** what a load says about its cause; absent = single requests have shown it, or it can't be another's part */
   clues?: {
@@ -47,9 +47,13 @@ export function byCause(parts: readonly Part[]): Map<string, Part[]> {
 /** Returns the parts that name the cause of a part better. Each relation leads to a more exact source, so none is circular. */
 function causesOf(part: Part, all: readonly Part[]): Part[] {
   const { id, kind, requests } = part.weakness
-  const others = all.filter((other) => other !== part && other.weight > -Infinity)
+  const same = part.clues ? all.filter((other) => isKnown(other) && other.weakness.id === id) : []
+  if (same.length > 0) return same
+  // An entry that is outside the list must not swallow a discovery.
+  const others = all.filter(
+    (other) => other !== part && other.weight > -Infinity && (part.weakness.is_expected || !other.weakness.is_expected),
+  )
   const named = part.clues ? others.filter((other) => isKnown(other) && hasId(other.weakness, id)) : []
-  if (named.some(({ weakness }) => weakness.id === id)) return []
   const related = others.filter((other) => other.weakness.id !== id && RELATIONS.some((isOf) => isOf(part, other)))
   // An id such as `no-recovery:db` fits each caller of db, so the links decide if they can.
   if (named.length > 0)

@@ -291,6 +291,24 @@ describe('a cause that two sources show', () => {
     ['before the exit', violated('payments-down', 1_000), searched('lost-writes', 'lost-call', PAYING)],
   ])('is not assumed for a loss %s', (_, trial, found) => expect(idsOf([trial], [found])).toHaveLength(2))
 
+  it('is one wrong answer for the facts, the search and a load', () => {
+    const wrong = { finding: 'wrong-answers' } as const
+    const found = {
+      ...searched('lost-writes', 'lost-call', PAYING),
+      ...wrong,
+      id: 'wrong-answers:order',
+      kind: wrong.finding,
+    }
+    const trial = {
+      of: 'payments-failing',
+      requests: { order: REFUSED },
+      missed: [{ metric: 'wrong_answers', op: 'order' }],
+    }
+    expect(diagnosed([trial], [known('wrong-answers:payments', PAYING, wrong), found])).toMatchObject([
+      { id: found.id, other_ids: ['wrong-answers:payments'], shown_by: { length: 3 } },
+    ])
+  })
+
   it('joins no two findings of the search, although a check misses the writes of both', () => {
     const both = [RESTART, searched('lost-writes', 'lost-call', PAYING)]
     const weaknesses = diagnosed([violated('payments-down', 3_000)], both)

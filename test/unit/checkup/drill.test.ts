@@ -56,7 +56,9 @@ it('ends the fault as in the experiment if the recovery is missing, and restarts
     values: { 'recovery.from_heal': 13_000 },
     more: { aftermath: [{ fault: 'payments-down', from_ms: 6_000, to_ms: 19_000, requests, links: [] }] },
   }
-  expect(await drillOf('shop', 'payments-down', stuck, { service: 'orders' })).toMatchObject({
+  expect(await drillOf('shop', 'payments-down', stuck)).toMatchObject({ drill: { steps: [] } })
+  const blamed = { link: 'orders->payments', service: 'orders' }
+  expect(await drillOf('shop', 'payments-down', stuck, blamed)).toMatchObject({
     timeline: [{ forMs: 3_000 }],
     drill: { steps: [{ fault: 'restart', target: { text: 'orders' } }] },
   })

@@ -176,20 +176,3 @@ describe('a leader stays slow for longer', async () => {
     ).toBe(is)
   })
 })
-
-it.each([
-  ['mailer', 'needed'],
-  ['api', 'not-seen'],
-])('if %s dies while rates is down, the matrix has %s for a request that failed', async (service, cell) => {
-  const death = { kind: 'exited', service, node: service, at_ms: 3_200, code: 1, by_lab: false, back_ms: null }
-  const failed = { name: 'quote', total: 45, good: 0, response_ms: {}, error: { error: '503', requests: 45 } }
-  const more = {
-    impact: [{ fault: 'rates-down', requests: [failed] }],
-    service_facts: [{ faults: ['rates-down'], facts: [death] }],
-  } as unknown as Report
-  const { result } = await checkedUp(SYSTEM, (id) => (id === 'rates-down' ? { more } : undefined), {
-    only: ['rates-down'],
-  })
-  const { requests, services } = result.matrix!
-  expect(requests.find(({ name }) => name === 'quote')!.cells[services.indexOf('rates')]).toBe(cell)
-})

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { describeCheckup } from '@shared/checkup/document/checkup'
 import { markdownOf } from '../../../src-main/report/markdown'
 import { checkedUp, type Drawn } from './drawn'
+import { type DrawnCall, drawTimeouts, FAILED, GOOD, WRONG } from './drawn-facts'
 
 async function rowOf(id: string, drawn: Drawn, ofOthers: Record<string, Drawn> = {}) {
   const all: Record<string, Drawn> = {
@@ -76,20 +77,21 @@ it.each([
 })
 
 describe('`needs` is advised', () => {
-  it('for a quick error', async () =>
-    expect((await rowOf('payments-down', viewsFail())).page).toContain('view: [orders, payments]'))
+  const viewGets = (user: DrawnCall['user']) => {
+    const timeouts = drawTimeouts({
+      view: [{ link: 'gateway->orders', user, inner: [{ link: 'orders->payments', user }] }],
+    })
+    return { timeouts: { more: { timeouts } } }
+  }
+
+  it('for a quick error of a single request', async () =>
+    expect((await rowOf('payments-down', viewsFail(), viewGets(FAILED))).page).toContain('view: [orders, payments]'))
 
   it.each([
-    ['a hang', viewsFail({ 'response.p90 view': 2_500 }), {}],
-    ['a wrong answer', viewsFail({ 'wrong_answers view': 45 }), {}],
-    ['late answers', { ...viewsFail(), requests: { view: { good: 0, error: { error: 'late', requests: 45 } } } }, {}],
-    [
-      'a quick error, if another fault of the service causes a hang',
-      viewsFail(),
-      { 'payments-silent': viewsFail({ 'response.p90 view': 2_500 }) },
-    ],
-  ])('not for %s', async (_, drawn, others) =>
-    expect((await rowOf('payments-down', drawn, others)).result).not.toHaveProperty('likely_needs'),
+    ['a wrong answer', WRONG],
+    ['a request that fails only under load', GOOD],
+  ])('not for %s', async (_, user) =>
+    expect((await rowOf('payments-down', viewsFail(), viewGets(user))).result).not.toHaveProperty('likely_needs'),
   )
 })
 
