@@ -51,7 +51,7 @@ it('a recheck takes the open weaknesses, or those that a number or any of their 
   )
   const chosen = (...names: string[]) => chooseWeaknesses(all, names).map(({ known }) => known.id)
   expect(chosen()).toEqual([WAIT.id])
-  expect(chosen('2', 'long-wait:*->pay', WAIT.id)).toEqual(['died:web', WAIT.id])
+  expect(chosen('1', 'long-wait:*->pay', WAIT.id)).toEqual(['died:web', WAIT.id])
   expect(() => chosen('3')).toThrow('no weakness 3')
 })
 
