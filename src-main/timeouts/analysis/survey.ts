@@ -7,7 +7,7 @@ import type { TimeoutsSection } from '@shared/timeouts/settings'
 import type { Reaction } from '@shared/timeouts/timeouts'
 import { showsReaction } from '@shared/vocabulary/timeouts'
 import { type Fallbacks, findFallbacks, type UsualKeys } from './fallbacks'
-import { backgroundTargets, chooseTargets, targetsBehind, targetsOfRequest } from './targets'
+import { backgroundTargets, chooseTargets, targetBehindCache, targetsBehind, targetsOfRequest } from './targets'
 import { keyOf, LATE_WITHIN_MS, type Trace, traceRound } from './traces'
 import { isSpoiled, isUnawaited } from './waits'
 
@@ -82,10 +82,12 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[],
   })
   const asked = answersIn(questions, requests)
   const seen = [...requests].flatMap(([name, { traces }]) => targetsOfRequest(name, traces, background))
+  const askedOfLinks = tracesOf('link').map((trace) => ({ ...trace, exits: trace.round.exits }))
   const isListed = ({ request }: Target): boolean => section.requests.includes(request!)
   const candidates = [
     ...seen.filter((one) => isListed(one) && !one.isCached).toSorted((a, b) => a.before.length - b.before.length),
     ...asked.flatMap(targetsBehind),
+    ...askedOfLinks.flatMap(targetBehindCache),
   ]
   const polls = backgroundTargets([...idle, ...slow])
   const isRoute = ({ protocol, call, kind }: Target): boolean =>
@@ -101,7 +103,6 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[],
   const withLateness = (one: Target): Target =>
     unawaited.has(keyOf(one)) && one.call !== null ? { ...one, isLate: true } : one
   const targets = chosen.targets.map(corrected).map(withLateness)
-  const askedOfLinks = tracesOf('link').map((trace) => ({ ...trace, exits: trace.round.exits }))
   return { background, requests, asked, askedOfLinks, seen: seen.map(withLateness), targets, surplus: chosen.surplus }
 }
 

@@ -42,6 +42,12 @@ export function targetsBehind(trace: Trace & Fallbacks): Target[] {
   }))
 }
 
+/** Returns a cached call that was reached by letting its cache fail. No restart is needed for that. */
+export function targetBehindCache({ sending, hits }: Trace): Target[] {
+  const { target } = sending.question!
+  return target.behind.length > 0 && hits.length > 0 ? [{ ...target, isCached: false }] : []
+}
+
 /** Returns the links that have to refuse connections, so that a request gets to this fallback. */
 export const refusedBefore = ({ behind }: Target): string[] =>
   behind.flatMap(({ link, failure }) => (failure === 'refused' ? link : []))

@@ -58,12 +58,12 @@ export function outcomeOf(survey: Survey, use: Target, kind: FailureKind): UserO
 
 /**
  * Whether the failure of a link has decided what a request got. A good answer may come from a cache, so it counts only
- * if a call was hit meanwhile. After an exit, no request among several counts.
+ * if a call was hit meanwhile. So does any answer if that cache has failed too. After an exit, no request among several counts.
  */
 function hasMetFault({ sending, root, round }: AnsweredOfLink): boolean {
   if (!root || (round.exits.length > 0 && !sending.isAlone)) return false
   const { target } = sending.question!
-  if (sending.answer?.outcome !== 'ok' || target.isLate) return true
+  if (target.isLate || (sending.answer?.outcome !== 'ok' && target.behind.length === 0)) return true
   return round.calls.some(
     (call) =>
       call.hitFor !== undefined &&

@@ -75,6 +75,11 @@ export class Asking {
     return chosen.map((one) => ({ ...one, patienceMs: Math.min(one.patienceMs, mostMs) }))
   }
 
+  /** Lets a call be asked about again, because another way to it has been found. Returns whether it was missed. */
+  forgetMiss(target: Target): boolean {
+    return this.missed.delete(keyOf(target))
+  }
+
   private isWorthAsking({ question: { target }, isAlone, isOptional }: Pending): boolean {
     return !(isAlone && isOptional) && !this.bench.broken.has(target.request!) && !this.missed.has(keyOf(target))
   }

@@ -3,6 +3,7 @@
  * count, so a request that hangs doesn't hold up the next one.
  */
 import { message } from '@shared/languages/message'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Target } from '@shared/run/records/round'
 import type { HeldRequest } from '../../load/named/sender'
 import { QUIET_MS } from '../analysis/reactions'
@@ -37,9 +38,22 @@ export class FailingLinks {
 
   /** A cache in a store is passed by letting it fail too, and one in the caller by a restart. */
   private async sendUncached(use: Target, kind: 'reset' | 'error'): Promise<void> {
-    const { behind = [] } =
-      this.bench.survey.targets.find(({ link, request }) => link === use.link && request === use.request) ?? {}
-    await this.send([{ ...use, behind }], kind, behind.length === 0)
+    const cache = this.bench.survey.seen.find(
+      ({ request, link, protocol, kind: callKind }) =>
+        request === use.request &&
+        use.before.includes(link) &&
+        traitsOf(protocol).dataIn === 'keys' &&
+        callKind === 'read',
+    )
+    if (cache) {
+      const { link, call, protocol } = cache
+      await this.send(
+        [{ ...use, behind: [{ link, call, protocol: protocol!, nth: 1, failure: 'error' }] }],
+        kind,
+        false,
+      )
+    }
+    if (outcomeOf(this.bench.survey, use, kind) === null && !this.bench.isOver) await this.send([use], kind, true)
   }
 
   private async send(uses: readonly Target[], kind: 'reset' | 'error', restarts: boolean): Promise<void> {

@@ -7,6 +7,7 @@ import type { Target } from '@shared/run/records/round'
 import type { BadAnswerKind } from '@shared/vocabulary/timeouts'
 import { briefName } from '../../call-by-call/search/calls'
 import { answersTo } from '../analysis/calls'
+import { targetBehindCache } from '../analysis/targets'
 import { endOf, keyOf } from '../analysis/traces'
 import { usesOf } from '../analysis/uses'
 import { AT_ONCE_MS, outerLeftMs } from '../analysis/waits'
@@ -59,6 +60,8 @@ export class FailureQuestions {
   async askAll(): Promise<void> {
     await this.failEachCall('reset')
     await this.failEachLink('reset')
+    for (const target of this.bench.survey.askedOfLinks.flatMap(targetBehindCache))
+      if (this.asking.forgetMiss(target)) this.doneWith('reset').delete(keyOf(target))
     await this.findFallbacks()
     await this.hold(this.silences())
     await this.failEachCall('error')

@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import type { Timeouts } from '@shared/timeouts/timeouts'
+import { inRoot } from '../../../src-main/setup/places.mjs'
 import { Sandbox } from './command-line'
 
 const sandbox = new Sandbox()
@@ -24,6 +25,32 @@ it('measures a timeout, proves its setting, and writes the result in each format
   expect(files).toHaveLength(4)
   for (const name of files) expect(readFileSync(join(dir, name), 'utf8'), name).toContain('payments')
   expect(sandbox.labFolders()).toEqual([])
+})
+
+it('shows which request fails, crashes or lies while a link fails', { timeout: 180_000 }, async () => {
+  const { code, stdout, stderr } = await sandbox.run(
+    ...[
+      'timeouts',
+      inRoot('test', 'services', 'failures', 'small.yaml'),
+      '--longest',
+      '2s',
+      '--set',
+      'timeouts.ask=failures',
+    ],
+    ...['--json', '--trust', '--wait'],
+  )
+  expect(code, stderr).toBe(0)
+  const { links, uses, not_measured } = JSON.parse(stdout) as Timeouts
+  expect(uses).toMatchObject([
+    { request: 'safe', after: { reset: { got: 'error', status: 503 }, silence: { got: 'none' } } },
+    { request: 'fatal', after: { reset: { got: 'error' } } },
+    { request: 'careless', after: { reset: { status: 503 }, error: { status: 200, is_wrong: true } } },
+  ])
+  expect(links[0]!.calls).toMatchObject([
+    { request: 'safe', after_bad_answer: { cut: { user: { status: 503 } }, garbled: { user: { status: 503 } } } },
+    { request: 'fatal', after: { reset: { exited: ['brittle'] } } },
+  ])
+  expect(not_measured).toEqual([])
 })
 
 it('exits with 98 and says so if its budget ends first', { timeout: 120_000 }, async () => {

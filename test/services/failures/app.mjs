@@ -72,12 +72,20 @@ async function web() {
       if (value === null) await cache.set(search, 1)
       return { value: 1 }
     },
+    // A cache in a store, which no restart of web empties.
+    async '/motto'() {
+      if (await cache.get('motto').catch(() => null)) return { value: 1 }
+      const found = await get(env.MOTTOS)
+      await cache.set('motto', 1).catch(() => {})
+      return found
+    },
   }
 }
 
 const brittle = () => ({
   '/safe': () => get(env.STOCK, 0),
   '/fatal': () => get(env.STOCK, 0).catch(() => process.exit(1)),
+  '/careless': async () => (await send(env.STOCK)).json(),
 })
 
 /** It handles one request at a time. */

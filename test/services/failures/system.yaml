@@ -9,6 +9,7 @@ services:
       REVIEWS: http://${reviews}
       RATES: http://${rates}
       BOOKS: http://${books}
+      MOTTOS: http://${mottos}
       MAIN: http://${main}
       SPARE: http://${spare}
       ATLAS: http://${atlas}
@@ -21,6 +22,7 @@ services:
   reviews: { run: node app.mjs }
   rates: { run: node app.mjs }
   books: { run: node app.mjs }
+  mottos: { run: node app.mjs }
   stock: { run: node app.mjs }
   main: { run: node app.mjs }
   spare: { run: node app.mjs }
@@ -40,6 +42,7 @@ requests:
   star: { to: web, http: GET /star }
   time: { to: web, http: "GET /time?token=${token}" }
   item: { to: web, http: "GET /item?id=${uuid}" }
+  motto: { to: web, http: GET /motto }
   safe: { to: brittle, http: GET /safe }
   fatal: { to: brittle, http: GET /fatal }
   queued: { to: serial, http: GET /queued }
