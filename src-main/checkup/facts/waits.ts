@@ -38,12 +38,14 @@ export function findMissingTimeouts(facts: Facts, subject: Subject): Fact[] {
   const { link, request, waits, after, is_late: isLate } = subject.call
   const user = isLate ? undefined : after.silence?.user
   const { watched_ms: watchedMs } = waits.answer!
+  const { spared } = aroundSilence(facts, subject)
+  const noticed = user ? [say.meanwhile(userClause(request!, user)), ...(spared ? [tellOutcome(spared)] : [])] : []
   return [
     {
       ...waitOn(facts, subject, say.title.noTimeoutSeen(...endsOf(link), roughMs(watchedMs))),
-      seen: [flag.sentence, ...ofFallback(subject), ...(user ? [say.meanwhile(userClause(request!, user))] : [])],
+      seen: [flag.sentence, ...ofFallback(subject), ...noticed],
       isFlagged: true,
-      undoesFallback: aroundSilence(facts, subject).spared?.request,
+      undoesFallback: spared?.request,
       // A budget can end the watch before a sensible timeout would have.
       isExpected: !isLonger(watchedMs, Math.min(SENSIBLE_MS, ownWaitMs(facts.basis.description) ?? Infinity)),
       isAnsweredInTime: !user || !hasHung(facts, user),

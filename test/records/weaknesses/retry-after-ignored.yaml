@@ -1,3 +1,3 @@
-command: checkup test/services/frail/system.yaml --set weakness=early-retry --only payments-throttled
+command: checkup test/services/frail/system.yaml --set weakness=early-retry --only timeouts
 planted: api repeats a call at once when payments answers 429.
 weaknesses: ["retry-after-ignored:api->payments"]
