@@ -154,7 +154,7 @@ export class Progress {
     // A run without a load can take minutes, so a log shows its steps even among other runs.
     const isShown = process.stderr.isTTY || this.detail !== 'none' || !frame.capabilities.includes('load')
     if (isShown && nowMs >= 0 && !ended && phase !== 'cleanup')
-      this.status.show([...this.ofStudy, statusOf(frame)].join('  '))
+      this.status.show([...this.ofStudy, statusOf(frame, this.ofStudy.length > 0)].join('  '))
   }
 
   private tell(atMs: number | null, text: string | null, time = timeOf(atMs)): void {
@@ -177,13 +177,14 @@ const timeOf = (atMs: number | null): string => (atMs === null ? '' : `${(atMs /
 /** Requests are counted in bins of 200 ms, so their time is not exact. */
 const roughTimeOf = (atMs: number): string => `~${(atMs / 1000).toFixed(1)} s`.padStart(8)
 
-function statusOf(frame: LiveFrame): string {
+/** @param isInStudy the line begins with the state of a study, which leaves no room for counts */
+function statusOf(frame: LiveFrame, isInStudy: boolean): string {
   const { nowMs, totalMs, phase, step, isLed, leader, load } = frame
   const elapsed = `${(nowMs / 1000).toFixed(0)} s`.padStart(8)
   if (frame.capabilities.includes('call-by-call')) {
     const { attempts = 0, faultsHit = 0, findings = [], questions = 0 } = frame.callByCall ?? {}
     const counts = texts.callReport.progress(attempts, faultsHit, findings.length, questions)
-    return [elapsed, counts, translated(step)].join('  ')
+    return [elapsed, ...(isInStudy ? [] : [counts]), translated(step)].join('  ')
   }
   if (frame.capabilities.includes('timeouts') || (phase === 'warmup' && step !== ''))
     return `${elapsed}  ${translated(step)}`

@@ -38,7 +38,7 @@ export const checkupReport = {
       links: (count: number) => plural(count, 'link'),
       requests: (count: number) => plural(count, 'request'),
       data: (count: number) => `the data of ${plural(count, 'request')}`,
-      unnamed: (count: number, isAlone: boolean) => plural(count, isAlone ? 'point' : 'other point'),
+      unnamed: (count: number, isAlone: boolean) => `${plural(count, isAlone ? 'item' : 'other item')} in the report`,
     },
   },
 

@@ -36,7 +36,7 @@ export const checkupReport: typeof en.checkupReport = {
       links: (count) => `${count} 条链路`,
       requests: (count) => `${count} 种请求`,
       data: (count) => `${count} 种请求的数据`,
-      unnamed: (count, isAlone) => `${count} 项${isAlone ? '' : '其他'}内容`,
+      unnamed: (count, isAlone) => `报告中的${isAlone ? '' : '另外'} ${count} 项`,
     },
   },
 

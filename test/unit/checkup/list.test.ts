@@ -107,7 +107,9 @@ it('the headline counts each thing that was not examined once, and not the fault
     { kind: 'faults', names: [], sentence: '' },
   ]
   expect(verdictOf({ ...weak.result, not_examined: gaps })).toMatchObject({
-    sentence: expect.stringMatching(/Not fully examined: 2 links, the data of 1 request and 1 other point\.$/),
+    sentence: expect.stringMatching(
+      /Not fully examined: 2 links, the data of 1 request and 1 other item in the report\.$/,
+    ),
   })
 })
 
