@@ -41,8 +41,6 @@ export interface ExperimentRuns extends Pick<Experiment, 'id' | 'name'> {
   /** the text of the experiment's plan */
   text: string
   runs: StudyRun[]
-  /** the run that shows how hanging requests end; absent = there is none */
-  longRun?: StudyRun | undefined
   /** the run among `runs` with earlier faults or a longer load, without which a finding doesn't show; absent = there is none */
   sequence?: { run: StudyRun; text: string; caveat: Text; after?: string[] }
   /** the experiment got no further run, because other experiments have confirmed its weaknesses */
@@ -60,13 +58,13 @@ export function rowOf(
   forPeople: (text: string, seed: number) => string,
   remediesOf: (finding: FindingKind) => TriedRemedy[],
 ): CheckupRow {
-  const { id, name, experiment, basis, runs, longRun } = attempt
+  const { id, name, experiment, basis, runs } = attempt
   const entry = judgedKeys(experiment)
   const counts = countsOf(runs)
   const findings = counts.map((count): Finding => {
     const { finding, seen, of } = count
     const after = sequenceFor(count, attempt)?.after
-    const noticed = noticedIn(seen[0]!, finding, basis, longRun)
+    const noticed = noticedIn(seen[0]!, finding, basis)
     const isSpared = attempt.isKnown && !isConfirmed(count)
     const notes = [caveatOf(count, attempt) ?? [], isSpared ? message.checkupAgenda.known : []].flat()
     return {
@@ -96,7 +94,6 @@ export function rowOf(
     findings,
     sentence,
     runs: (attempt.skipped?.runs ?? runs).map(({ report }) => report.run),
-    ...(longRun && { long_run: longRun.report.run }),
     plan: state === 'not-tried' ? null : forPeople(text, counts[0]?.seen[0]!.report.plan.seed ?? basis.plan.seed),
   }
 }

@@ -22,28 +22,18 @@ const ofLinks = message.linkExperiments
 
 type Context = Pick<Basis, 'plan' | 'control'>
 
-/**
- * @param run one that shows the finding
- * @param longRun the same fault, long enough for hanging requests to end by themselves
- */
-export function noticedIn(run: StudyRun, finding: FindingKind, basis: Context, longRun?: StudyRun): Message {
+/** @param run one that shows the finding */
+export function noticedIn(run: StudyRun, finding: FindingKind, basis: Context): Message {
   return message.grammar.sentences([
-    noticedFor(missedFor(run, finding), run.report, basis, longRun?.report),
+    noticedFor(missedFor(run, finding), run.report, basis),
     ...(finding === 'outage' || finding === 'no-recovery' ? refusedAfterwards(run.report, basis) : []),
   ])
 }
 
 /** Says the same for some of the expectations that a run has missed. */
-export function noticedFor(
-  missed: readonly ExpectationResult[],
-  report: Report,
-  basis: Context,
-  long?: Report,
-): Message {
-  const hasEnds = long && duringFault(long).some(({ real_ends }) => real_ends)
-  const reportFor = (metric: string): Report => (metric === 'response.p90' && hasEnds ? long : report)
+export function noticedFor(missed: readonly ExpectationResult[], report: Report, basis: Context): Message {
   const byMetric = Map.groupBy(missed, ({ metric }) => metric)
-  return message.grammar.sentences([...byMetric].map(([metric, alike]) => sentenceOf(alike, reportFor(metric), basis)))
+  return message.grammar.sentences([...byMetric.values()].map((alike) => sentenceOf(alike, report, basis)))
 }
 
 /** @param alike missed expectations with the same metric */

@@ -63,18 +63,26 @@ export const asDependency: Family = (subject, seen) => {
       ...(isCrash && nodes.length === 1 && { onlyReplica: name }),
       ...afterFacts(subject),
       isMeasured: measured,
-      onlyIfNamed: inUse(inbound, seen).length === 0 || (measured && !(kind === 'down' && maySpread(subject, seen))),
+      onlyIfNamed:
+        inUse(inbound, seen).length === 0 || (measured && !(kind === 'down' && needsOwnCrash(subject, seen))),
       group: measured ? groupOf(kind, speaksHttp, subject, seen) : undefined,
     }
   })
 }
 
-/** A health check that includes dependencies takes a caller out of service for all its requests. Somebody has to poll it. */
-function maySpread({ service, inbound, plan }: Subject, { control, timeouts }: EarlierResults): boolean {
+/**
+ * Returns the requests that would fail with a service if the health checks of its callers included it. That takes a
+ * caller out of service only if somebody polls it.
+ */
+function exposedTo({ service, inbound, plan }: Subject, { control, timeouts }: EarlierResults): string[] {
   const above = linksTowards(service.name, plan).filter((link) => !inbound.includes(link))
   const isPolled = above.some((link) => linkIn(control, link)?.background)
-  return isPolled && timeouts !== null && neighboursOf(service.name, timeouts).length > 0
+  return isPolled && timeouts !== null ? neighboursOf(service.name, timeouts) : []
 }
+
+/** The last service of a chain fails in a group, which shows the same. */
+const needsOwnCrash = (subject: Subject, seen: EarlierResults): boolean =>
+  !isLast(subject, seen) && exposedTo(subject, seen).length > 0
 
 /** A crowd of failures opens breakers, and makes drivers reconnect. A crash shows what a service has not saved. */
 function groupOf(
@@ -85,7 +93,7 @@ function groupOf(
 ): Experiment['group'] {
   const { service, inbound } = subject
   if (kind === 'down')
-    return isOwn(subject) && inUse(inbound, seen).length > 0 && !maySpread(subject, seen)
+    return isOwn(subject) && inUse(inbound, seen).length > 0 && !needsOwnCrash(subject, seen)
       ? { id: 'all-restart', links: [] }
       : undefined
   if (kind !== 'failing' || service.hasPeers || !isLast(subject, seen)) return undefined
@@ -93,7 +101,8 @@ function groupOf(
     (link) =>
       !breaksDown(link, speaksHttp ? 'error' : 'reset', seen) && !reconnectsOften(link, seen) && !isRare(link, seen),
   )
-  return links.length > 0 ? { id: speaksHttp ? 'all-apis-failing' : 'all-stores-failing', links } : undefined
+  const id = speaksHttp ? 'all-apis-failing' : 'all-stores-failing'
+  return links.length > 0 ? { id, links, exposed: exposedTo(subject, seen) } : undefined
 }
 
 /** Whether a service is a part of the application that the lab can stop, and not a store or a stock server. */

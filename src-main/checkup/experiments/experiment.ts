@@ -90,6 +90,16 @@ export type TimedEntry = Required<Omit<ExperimentFault, 'endsEarlyMs'>>
 
 export type GroupId = `all-${'apis-failing' | 'stores-failing' | 'dead-connections' | 'outage' | 'restart'}`
 
+export interface Membership {
+  id: GroupId
+  /** the links that the group breaks for the member */
+  links: string[]
+  /** the requests that may fail with its service although they don't use it. The group has to judge one of them */
+  exposed?: string[]
+  /** its service has to get ready while its link refuses connections */
+  mustNotWait?: boolean
+}
+
 export interface Experiment {
   id: string
   name: Message
@@ -115,10 +125,8 @@ export interface Experiment {
   whyUnmet?(report: Report): Message | null
   /** Single requests judge the requests that meet its fault. Unless it is named, it judges only the others, and what lasts. */
   isMeasured?: boolean
-  /** the group that stands in for it, with the links that the group breaks for it. It runs if the group points at it */
-  group?: { id: GroupId; links: string[] } | undefined
-  /** only for a start without a dependency: the service has to get ready meanwhile */
-  mustNotWait?: boolean
+  /** the group that stands in for it. It runs if the group points at it */
+  group?: Membership | undefined
   /** only for a group: the ids of the experiments that it stands in for */
   members?: string[]
   /** Returns its whole plan, if that has no load and no timeline. */

@@ -7,7 +7,8 @@ import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
-import { always } from './expectations'
+import { isBystander } from '../facts/uses'
+import { always, withoutMeasured } from './expectations'
 import { type EarlierResults, type Experiment, type GroupId, judgedKeys, single } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
 import { afterFacts } from './measured'
@@ -36,7 +37,7 @@ export function inGroups(all: readonly Experiment[], plan: Plan, seen: EarlierRe
     if (members.length === 0) return []
     const isAlone = members.length === 1
     for (const member of isAlone ? members : followersOf(members, seen.runs.get(id), plan, seen)) needed.add(member)
-    const own = { service: null, members: members.map((one) => one.id), isMeasured: true, onlyIfNamed: isAlone }
+    const own = { service: null, members: members.map((one) => one.id), onlyIfNamed: isAlone }
     return [{ ...GROUPS[id](id, members), ...own, ...afterFacts({ plan }) }]
   })
   return [...all.map((one) => (one.group ? { ...one, onlyIfNamed: !needed.has(one) } : one)), ...groups]
@@ -52,7 +53,7 @@ const linksOf = (members: readonly Member[]): string[] => members.flatMap(({ gro
 
 const servicesOf = (members: readonly Member[]): string[] => [...new Set(members.map(({ service }) => service!))]
 
-/** The fault of the members acts on all their links. Any request may fail meanwhile. */
+/** The fault of the members acts on all their links. Only the requests that use none of their services have to work. */
 function onLinks(nameOf: (services: string[]) => Message): Grouping {
   return (id, members) => ({
     ...single(id, { ...judgedKeys(members[0]!)!, target: linksOf(members).join(', ') }),
@@ -61,12 +62,18 @@ function onLinks(nameOf: (services: string[]) => Message): Grouping {
     demand: { kind: 'recovery' },
     links: linksOf(members),
     lengthMs: members[0]!.lengthMs,
-    expect: (trial) => [
-      ...always(trial),
-      ...members
-        .flatMap((member) => member.expect(trial))
-        .filter(({ metric, link }) => metric === 'connections' && linksOf(members).includes(link!)),
-    ],
+    expect: (trial) => {
+      const { timeouts } = trial
+      const isSpared = (op: string): boolean =>
+        timeouts !== null && members.every(({ service }) => isBystander(timeouts, op, service!))
+      return [
+        ...withoutMeasured(always(trial), null, trial),
+        ...members[0]!.expect(trial).filter(({ metric, op }) => op && metric !== 'wrong_answers' && isSpared(op)),
+        ...members
+          .flatMap((member) => member.expect(trial))
+          .filter(({ metric, link }) => metric === 'connections' && linksOf(members).includes(link!)),
+      ]
+    },
   })
 }
 
@@ -87,6 +94,6 @@ function restart(id: GroupId, members: Member[]): Omit<Experiment, 'service'> {
       const togetherMs = Math.max(...startsMs, startsMs.reduce((sum, ms) => sum + ms, 0) / 2)
       return startLengthMs(wholeSeconds(togetherMs + MARGIN_MS))
     },
-    expect: (trial) => [...always(trial), { metric: 'exits', fault: id, is: '== 0' }],
+    expect: (trial) => [...withoutMeasured(always(trial), null, trial), { metric: 'exits', fault: id, is: '== 0' }],
   }
 }

@@ -40,8 +40,10 @@ export const startsWithout: Family = (subject, seen) => {
       link,
       ...afterFacts(subject),
       onlyIfNamed: !isUsed,
-      group: isUsed && has(plan, 'named-requests') ? { id: 'all-restart', links: [link] } : undefined,
-      mustNotWait: isOptional,
+      group:
+        isUsed && has(plan, 'named-requests')
+          ? { id: 'all-restart', links: [link], mustNotWait: isOptional }
+          : undefined,
       entries: startEntries(id, name, [link]),
       demand: { kind: 'restart' },
       lengthMs: (basis) =>

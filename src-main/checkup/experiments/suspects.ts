@@ -7,11 +7,11 @@ import { isBystander, usersOfLink } from '../facts/uses'
 import { judgedFault } from '../judged'
 import { aftermathIn, factsOf, stillFailing } from '../weaknesses/evidence'
 import { linkDuring } from './earlier'
-import type { EarlierResults, Experiment } from './experiment'
+import type { EarlierResults, Experiment, Membership } from './experiment'
 import { type CheckedMetric, checkOf } from './metrics'
 import { SUPERVISOR_MS } from './starts'
 
-export type Member = Experiment & { group: NonNullable<Experiment['group']> }
+export type Member = Experiment & { group: Membership }
 
 /** Returns the members that may explain a missed limit, and those that the run has not put to their test. */
 export function suspectsIn(report: Report, members: Member[], plan: Plan, seen: EarlierResults): Member[] {
@@ -22,7 +22,10 @@ export function suspectsIn(report: Report, members: Member[], plan: Plan, seen: 
   })
   // A single point of failure is named only by a row without a finding.
   const entries = missed.length > 0 ? members.filter(({ demand }) => demand.kind === 'return') : []
-  return [...blamed, ...entries, ...members.filter((member) => wasSpared(member, report) || hasWaited(member, report))]
+  const untested = members.filter(
+    (member) => wasSpared(member, report) || isUnwatched(member, report) || hasWaited(member, members, report),
+  )
+  return [...blamed, ...entries, ...untested]
 }
 
 interface Case {
@@ -92,9 +95,20 @@ const FAILURES_MIN = 5
 const wasSpared = ({ group }: Member, report: Report): boolean =>
   group.id === 'all-apis-failing' && group.links.some((link) => (linkDuring(report, link)?.calls ?? 0) < FAILURES_MIN)
 
-/** Whether a service was not ready while its links refused, although it must not wait for the one of this member. */
-function hasWaited({ mustNotWait, service }: Member, report: Report): boolean {
-  const untilMs = judgedFault(report)?.undone_ms ?? Infinity
-  const own = factsOf(report, 'exited').filter((exit) => exit.service === service)
-  return mustNotWait === true && own.some(({ back_ms }) => (back_ms ?? Infinity) > untilMs - SUPERVISOR_MS)
+/** Whether each request that may fail needlessly with the service of a member was allowed to fail with another one. */
+const isUnwatched = ({ group: { exposed = [] } }: Member, { expectations }: Report): boolean =>
+  exposed.length > 0 && !expectations.some(({ metric, op }) => metric === 'response.p90' && exposed.includes(op!))
+
+/**
+ * Whether a service was not ready while its links refused. It may not wait for an optional dependency, and while it waits
+ * for one, it doesn't show what it does without another.
+ */
+function hasWaited({ kind, group, service }: Member, members: readonly Member[], report: Report): boolean {
+  if (kind !== 'start-without') return false
+  const untilMs = (judgedFault(report)?.undone_ms ?? Infinity) - SUPERVISOR_MS
+  const isLate = factsOf(report, 'exited').some(
+    (exit) => exit.service === service && (exit.back_ms ?? Infinity) > untilMs,
+  )
+  const starts = members.filter((one) => one.kind === kind && one.service === service)
+  return isLate && (group.mustNotWait === true || starts.length > 1)
 }

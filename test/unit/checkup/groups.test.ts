@@ -78,6 +78,12 @@ describe('when all services restart', () => {
     expect([row('all-restart').state, row('api-starts-without-db').confirmed]).toEqual(['nothing-new', true])
   })
 
+  it('so does one that was not ready, because the wait for one dependency hides what it does without another', async () => {
+    const waited = { kind: 'exited', service: 'api', node: 'api', at_ms: 3_010, by_lab: true, back_ms: 9_000 }
+    const { ran } = await checked({ 'all-restart': { more: { service_facts: [{ facts: [waited] }] } as Report } })
+    expect(ran(/starts-without/)).toEqual(['api-starts-without-db', 'api-starts-without-cache'])
+  })
+
   it.each([
     ['in the group', { 'all-restart': { backMs: 3_000 } }, []],
     [

@@ -57,10 +57,8 @@ it('a link that single requests have not measured keeps its experiments', () => 
   expect(chosen(UNMEASURED)).not.toContain('cache-silent')
 })
 
-it('a dependency is down under load if the health of its caller is polled', () => {
-  expect(chosen({ links: { 'edge->api': { background: ['GET /health'] } } })).toContain('payments-down')
-  expect(chosen({ links: { 'api->payments': { background: ['GET /health'] } } })).not.toContain('payments-down')
-})
+it('a request that uses none of the failing services of a group has to go on working', () =>
+  expect(named('all-stores-failing').scopesOf('unavailability.longest')).toEqual(['pay', 'about']))
 
 describe('bad answers', () => {
   it('are not tried on a link that no request uses', () => {
