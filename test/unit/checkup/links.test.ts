@@ -36,7 +36,15 @@ const chosen = (shown: Shown = {}): string[] =>
 const paying = (call: Partial<CallTimeouts>, more: Shown = {}): Shown => ({ calls: { 'api->payments': call }, ...more })
 const UNMEASURED: Shown = { unmeasured: ['api->payments', 'api->db'] }
 const STUCK = { missed: [{ metric: 'recovery.from_heal' }] }
-const LASTS = { lasts: { watched_ms: 5_000 } } as Reaction
+const reacting = (more: object): Reaction => ({
+  attempts: 1,
+  total: 1,
+  pauses_ms: [],
+  repeated_on: [],
+  fallbacks: [],
+  ...more,
+})
+const LASTS = reacting({ lasts: { watched_ms: 5_000 } })
 
 it('a sound system gets a load only for what needs a crowd or time', () =>
   expect(chosen()).toEqual([
@@ -88,7 +96,7 @@ describe('bad answers', () => {
 })
 
 it('an experiment that nobody has named leaves out the limits that single requests have judged', () => {
-  const seen = seenWith(paying({ after: { error: { user: { is_wrong: true } } as Reaction } }))
+  const seen = seenWith(paying({ after: { error: reacting({ user: { is_wrong: true } }) } }))
   const limitsOf = (only: string[]): string[] => {
     const experiment = selectExperiments(plan, { only }, seen).experiments.find(({ id }) => id === 'payments-failing')!
     const written = planOf(experiment, { text, plan, description: null, faultMs: 3_000, ...seen })
@@ -138,7 +146,7 @@ it('a long outage leaves out gRPC, and what has not recovered from a short one',
 })
 
 it('a link whose caller exits at a reset gets no load that would show the same', () => {
-  const ids = chosen({ calls: { 'api->db': { after: { reset: { exited: ['api'] } as Reaction } } } })
+  const ids = chosen({ calls: { 'api->db': { after: { reset: reacting({ exited: ['api'] }) } } } })
   expect(ids.filter((id) => /^(db|cache)-|stores/.test(id))).toEqual(['cache-failing', 'cache-restarts'])
 })
 
@@ -177,7 +185,7 @@ describe('a fallback', () => {
   const brokenIn = (id: string, shown?: Shown) => named(id, shown).faults.map(([, target]) => target)
 
   it('is the link that a single request has taken instead', () => {
-    const reset = { fallbacks: [{ link: 'api->db', call: 'SELECT' }] } as Reaction
+    const reset = reacting({ fallbacks: [{ link: 'api->db', call: 'SELECT' }] })
     expect(brokenIn('cache-fallback', { calls: { 'api->cache': { after: { reset } } } })).toEqual([
       'api->cache',
       'api->db',
