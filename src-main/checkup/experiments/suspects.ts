@@ -63,8 +63,11 @@ function suspectsOf(symptom: ExpectationResult, one: Case): Member[] {
       const broken = used.filter(({ group }) => group.links.some((own) => !worksAgain(own, report)))
       return broken.length > 0 ? broken : used
     }
-    default:
-      return usedBy([op ?? checkOf(symptom, report)?.each ?? []].flat(), one)
+    default: {
+      const used = usedBy([op ?? checkOf(symptom, report)?.each ?? []].flat(), one)
+      // A crash loses data. A start without a link does so only if the link then stays silent.
+      return used.filter(({ kind, link: own }) => kind !== 'start-without' || staysSilent(own!, report))
+    }
   }
 }
 
@@ -87,6 +90,11 @@ function worksAgain(link: string, report: Report): boolean {
   if (after === undefined || after.received_bytes === 0 || after.errors) return false
   return after.calls === undefined || 2 * ((after.failed ?? 0) + after.given_up) < after.calls
 }
+
+const staysSilent = (link: string, report: Report): boolean =>
+  factsOf(report, 'stopped-calling').some(
+    (fact) => `${fact.service}->${fact.called}` === link && fact.again_ms === null,
+  )
 
 /** Fewer failed calls open no breaker. */
 const FAILURES_MIN = 5

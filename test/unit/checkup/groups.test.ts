@@ -50,8 +50,7 @@ describe('a finding of a group', () => {
   })
 
   it('leaves the answer open until the member has run', async () => {
-    const { runs } = await checked({ [GROUP]: stuck(GROUP, 'look') })
-    const stopAfter = runs.findIndex(({ variant }) => variant === GROUP) + 1
+    const stopAfter = ['timeouts', 'call-by-call', 'no-fault', GROUP].length
     const { row, result } = await checked({ [GROUP]: stuck(GROUP, 'look') }, {}, { stopAfter })
     expect([row(GROUP).state, row(MEMBER).state, result.answer]).toEqual(['unknown', 'waiting', 'open'])
   })
@@ -82,6 +81,11 @@ describe('when all services restart', () => {
     const waited = { kind: 'exited', service: 'api', node: 'api', at_ms: 3_010, by_lab: true, back_ms: 9_000 }
     const { ran } = await checked({ 'all-restart': { more: { service_facts: [{ facts: [waited] }] } as Report } })
     expect(ran(/starts-without/)).toEqual(['api-starts-without-db', 'api-starts-without-cache'])
+  })
+
+  it('a wrong answer points at the crashes of the services that its request uses, and at no start', async () => {
+    const { ran } = await checked({ 'all-restart': { values: { 'wrong_answers save': 9 } } })
+    expect(ran(/starts-without|down|dies/)).toEqual(['api-down', 'edge-dies'])
   })
 
   it.each([
