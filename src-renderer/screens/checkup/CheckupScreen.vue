@@ -47,9 +47,11 @@ const plans = computed(() =>
     .map((row) => ({ text: translated(row.name), run: () => openPlan(row) })),
 )
 
-/** the ids of the weaknesses that a recheck has not found gone */
+/** the ids of the weaknesses that a recheck has left open */
 const unresolved = computed(() =>
-  (checkup.shown ? askedIn(checkup.shown) : []).flatMap(({ id, answer }) => (answer === 'gone' ? [] : id)),
+  (checkup.shown ? askedIn(checkup.shown) : []).flatMap(({ id, answer }) =>
+    answer === 'gone' || answer === 'obsolete' ? [] : id,
+  ),
 )
 
 const idsBySection = computed(() => {
@@ -88,7 +90,6 @@ function openPlan({ id, plan }: CheckupRow): void {
     <NoticeBar v-if="unfinished" :title="say.unfinished" tone="plain">
       <p class="soft">{{ unfinished.title }}, {{ localTime(unfinished.started) }}</p>
       <template #actions>
-        <CheckAgain v-if="unresolved.length > 0" :of="checkup.shown!.subject" :ids="unresolved" />
         <button type="button" class="action primary" @click="checkup.resume(unfinished.checkup)">
           {{ t.compare.continue }}
         </button>
@@ -99,6 +100,7 @@ function openPlan({ id, plan }: CheckupRow): void {
     <div v-if="document">
       <DocumentView :document="document">
         <template v-if="!checkup.isMeasuring" #actions>
+          <CheckAgain v-if="unresolved.length > 0" :of="checkup.shown!.subject" :ids="unresolved" />
           <button type="button" class="action" @click="checkup.shown = null">{{ say.new }}</button>
           <MenuBox align="end" :items="plans">
             <button type="button" class="action">{{ say.openPlan }}</button>

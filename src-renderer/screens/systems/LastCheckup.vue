@@ -46,7 +46,7 @@ watch(last, (now) => now?.summary && load({ checkup: now.checkup }), { immediate
 
 <template>
   <PanelBox fill :title="texts.recheck.list.title">
-    <p v-if="last" class="soft small rigid">{{ texts.grammar.labelled(say.title, localTime(last.started)) }}</p>
+    <p v-if="last && lists.length === 0" class="soft small rigid">{{ localTime(last.started) }}</p>
     <p v-if="isInProgress" class="grow">{{ say.inProgress }}</p>
     <div v-else-if="lists.length > 0" class="summary grow" tabindex="0">
       <WeaknessList v-for="list in lists" :key="list.set.join()" :list="list" :has-siblings="loaded!.length > 1" />

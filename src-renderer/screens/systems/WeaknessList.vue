@@ -33,14 +33,19 @@ const timesOf = ({ first_seen, last_seen }: KnownWeakness): string =>
   <p v-if="list.set.length > 0" class="soft small mono">{{ list.set.join(', ') }}</p>
   <p v-else-if="hasSiblings" class="soft small">{{ say.usualSettings }}</p>
   <ul>
-    <li v-for="one in list.weaknesses" :key="one.id" class="in-row gap-2">
-      <span class="grow" :title="timesOf(one)">
-        <strong class="small" :class="toneOf(one)">{{ stateOf(one) }}</strong>
-        <button type="button" class="link" @click="checkup.open((one.ended ?? one.last_seen).checkup)">
-          {{ translated(one.weakness.title) }}
-        </button>
-      </span>
-      <CheckAgain v-if="one.state === 'open'" :of="list" :ids="[one.id]" />
+    <li v-for="one in list.weaknesses" :key="one.id">
+      <p class="in-row gap-2">
+        <strong class="small grow" :class="toneOf(one)">{{ stateOf(one) }}</strong>
+        <CheckAgain v-if="one.state === 'open'" :of="list" :ids="[one.id]" is-small />
+      </p>
+      <button
+        type="button"
+        class="title"
+        :title="timesOf(one)"
+        @click="checkup.open((one.ended ?? one.last_seen).checkup)"
+      >
+        {{ translated(one.weakness.title) }}
+      </button>
     </li>
   </ul>
   <CheckAgain v-if="open.length > 1" :of="list" :ids="open" />
@@ -48,15 +53,14 @@ const timesOf = ({ first_seen, last_seen }: KnownWeakness): string =>
 
 <style scoped>
 li {
-  padding: var(--gap-1) 0;
+  padding: 0 var(--gap-2) var(--gap-2) 0;
 }
 
-strong {
-  display: block;
-}
-
-.link {
+.title {
   text-align: left;
-  white-space: normal;
+}
+
+.title:hover {
+  text-decoration: underline;
 }
 </style>

@@ -7,6 +7,7 @@ import {
   type Cell,
   type Document,
   list,
+  note,
   type Section,
   section,
   signed,
@@ -47,7 +48,7 @@ export function answersOf(checkup: Checkup): Section {
   const alsoGone = earlier.filter(({ answer, is_asked }) => answer === 'gone' && !is_asked)
   const rows = [
     ...[...askedIn(checkup), ...alsoGone].map(({ answer, title, sentence }): Cell[] => [
-      signed(TONES[answer], say.answers[answer]),
+      signed(TONES[answer], answer === 'unknown' && checkup.end === 'CANCELED' ? say.notYet : say.answers[answer]),
       translated(title),
       translated(sentence),
     ]),
@@ -57,12 +58,11 @@ export function answersOf(checkup: Checkup): Section {
       translated(sentence),
     ]),
   ]
-  const next = adviceFor(checkup)
   const blocks = [
     verdictOfRecheck(checkup),
     ...invalid.map((why) => warning(translated(why))),
     { ...table('answers', Object.values(say.columns), rows), isMain: true as const },
-    next !== '' && advice(next),
+    closingOf(checkup),
   ]
   return section('verdict', texts.checkupReport.summary.title, blocks, { isBelow: true })
 }
@@ -83,12 +83,12 @@ function verdictOfRecheck(checkup: Checkup): Block {
 }
 
 /** Counts the open weaknesses that the recheck didn't look for, so that its answer isn't taken for that of the system. */
-function adviceFor({ earlier = [], end, answer: overall }: Checkup): string {
+function closingOf({ earlier = [], end, answer: overall }: Checkup): Block | null {
   const isOpen = ({ answer, is_asked, is_back }: EarlierWeakness): boolean =>
     !is_asked && !is_back && (answer === 'unknown' || answer === 'still-there')
   const open = earlier.filter(isOpen).length
-  if (end !== 'COMPLETED') return ''
-  return open > 0 ? say.othersOpen(open) : overall === 'passed' ? say.wholeCheckup : ''
+  if (end !== 'COMPLETED') return null
+  return open > 0 ? note(say.othersOpen(open)) : overall === 'passed' ? advice(say.wholeCheckup) : null
 }
 
 /** Keeps the sections of the weaknesses that the answers name. Their numbers would differ from those of the list. */

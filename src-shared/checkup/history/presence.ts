@@ -7,6 +7,7 @@ import type { Text } from '../../languages/text'
 import { findingRank, type Presence, type WeaknessKind } from '../../vocabulary/checkup'
 import { formerIdAmong } from '../accepted'
 import type { Checkup } from '../checkup'
+import { isExpected } from '../harm'
 import type { Retest, Weakness } from '../weaknesses'
 import { examinationOf } from './examination'
 import type { Coverage } from './history'
@@ -63,7 +64,7 @@ const idsOf = (weaknesses: readonly Weakness[]): string[] => weaknesses.map(({ i
 
 /** Whether only something expected is left of it, as when a missing timeout has become one of 3 s. */
 const isMitigated = (before: Weakness, now: Weakness): boolean =>
-  before.retest !== undefined && !before.is_expected && now.is_expected === true
+  before.retest !== undefined && !isExpected(before) && isExpected(now)
 
 /** Names what a weakness needs and the system no longer has; null = it has all that. */
 export function missingPart(weakness: Weakness, own: Checkup, now: Parts): Text | null {

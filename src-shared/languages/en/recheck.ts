@@ -19,6 +19,7 @@ export const recheck = {
     unknown: 'Can’t tell',
     obsolete: 'Can’t be checked',
   } satisfies Record<Presence, string>,
+  notYet: 'No answer yet',
   isNew: 'New',
   isBack: 'Back',
   columns: { answer: 'Answer', weakness: 'Weakness', evidence: 'Evidence' },

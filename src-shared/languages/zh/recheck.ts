@@ -14,6 +14,7 @@ export const recheck: typeof en.recheck = {
       ...(added > 0 ? [`${added} 个新出现`] : []),
     ].join('，')}。`,
   answers: { gone: '已消除', 'still-there': '仍然存在', unknown: '无法判断', obsolete: '无法复查' },
+  notYet: '尚无结论',
   isNew: '新出现',
   isBack: '再次出现',
   columns: { answer: '结论', weakness: '弱点', evidence: '证据' },

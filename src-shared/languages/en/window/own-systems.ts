@@ -36,9 +36,8 @@ export const ownSystems = {
   },
   tabs: { overview: 'Overview', description: 'Description' },
   lastCheckup: {
-    title: 'Last check-up',
-    none: 'None yet. A check-up tries what usually goes wrong, and names the weaknesses of this system.',
-    inProgress: 'It is in progress.',
+    none: 'No check-up yet. A check-up tries what usually goes wrong, and names the weaknesses of this system.',
+    inProgress: 'A check-up is in progress.',
     open: 'Open check-up',
   },
   editor: 'Description as YAML',

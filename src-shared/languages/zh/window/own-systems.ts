@@ -38,9 +38,8 @@ export const ownSystems: typeof en.ownSystems = {
   },
   tabs: { overview: '概览', description: '描述文件' },
   lastCheckup: {
-    title: '上次体检',
     none: '还没有体检过。体检会逐一尝试常见故障，指出这个系统的弱点。',
-    inProgress: '正在进行。',
+    inProgress: '体检正在进行。',
     open: '查看体检',
   },
   editor: '描述文件的 YAML',
