@@ -83,7 +83,7 @@ function describeAlone(checkup: Checkup, reach: Reach): Document {
           isEarlier
             ? null
             : section('experiments', say.experiments, [tableOf(rows, checkup.weaknesses)], {
-                summary: others.count(rows.length),
+                summary: others.count(new Set(rows.map(({ id, experiment = id }) => experiment)).size),
               }),
           ...found.map((row) => detailsOf(row, reach.evidenceOf === undefined)),
         ],
