@@ -18,6 +18,8 @@ const BY_ITSELF_MS_MIN = 1_000
 const KNOWN_MS = 300
 /** so many requests succeed before the single failure */
 const SUCCESSES = 10
+/** With fewer long waits left in the budget, the other links need them more. */
+const WAITS_LEFT_MIN = 3
 
 /**
  * How a request without a fault fails.
@@ -104,6 +106,7 @@ export class Aftermath {
     const { target } = question!
     // Behind a cache, too few calls succeed before the failure.
     if (target.isCached) return null
+    if (bench.section.links === null && bench.leftMs < WAITS_LEFT_MIN * bench.section.longestMs) return null
     for (let left = SUCCESSES; left > 0; left--)
       if (bench.isOver || !(await bench.untilWorking(name!)).works) return null
     const request = await bench.prepare(name!)
