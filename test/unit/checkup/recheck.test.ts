@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { Effects } from '@shared/call-by-call/effects'
 import type { Checkup } from '@shared/checkup/checkup'
+import { describeCheckup } from '@shared/checkup/document/checkup'
 import { trackWeaknesses } from '@shared/checkup/history/list'
 import type { FaultlineError } from '@shared/failure'
 import { message } from '@shared/languages/message'
@@ -11,7 +12,9 @@ import type { Plan } from '@shared/plan/plan'
 import type { StudyRun } from '@shared/run/studies/study'
 import { previewCheckup } from '../../../src-main/checkup/checkups'
 import { coverageOf } from '../../../src-main/checkup/coverage'
-import { asRecheck, chooseWeaknesses, requireWeaknesses } from '../../../src-main/checkup/history'
+import { CheckupDesign } from '../../../src-main/checkup/design'
+import { asRecheck, chooseWeaknesses, comparingWithEarlier, requireWeaknesses } from '../../../src-main/checkup/history'
+import { markdownOf } from '../../../src-main/report/markdown'
 import type { Store } from '../../../src-main/store/store'
 import { newFolder } from '../../folder'
 import { model } from '../report/model'
@@ -67,6 +70,19 @@ it('a recheck runs only what showed its weaknesses, and nothing for a place that
   expect(idsFor(fromFacts('long-wait', 'orders->payments'))).toEqual(['timeouts'])
   expect(idsFor(twice)).toEqual(['call-by-call-again-1'])
   expect(idsFor(fromFacts('long-wait', 'orders->mail'))).toEqual([])
+})
+
+it('a recheck of a request that was removed needs no run, and doesn’t say that the weakness is gone', async () => {
+  const removed = fromFacts('long-wait', 'orders->payments')
+  removed.retest = { kind: 'timeouts', links: ['orders->payments'], requests: ['refund'] }
+  const store = storeOf(checkupWith([removed]))
+  const recheck = asRecheck(await examined('shop'), requireWeaknesses(store, { system: 'shop', set: [] }))
+  const [design, soFar] = [new CheckupDesign(recheck), { seeds: [1], runs: [] }]
+  expect(design.agenda(soFar).next).toBeNull()
+  const header = { comparison: 'c', title: '', system: '', started: '2030', invalid: [], seconds: 0, seed: 1 }
+  const result = comparingWithEarlier(store, recheck)(design.combine(soFar, { ...header, end: 'COMPLETED' }))
+  expect(result.answer).toBe('open')
+  expect(markdownOf(describeCheckup(result))).toMatch(/CAN’T TELL.*Can’t be checked.*no longer sends refund/s)
 })
 
 it('faults call by call count as tried only if they were hit, judged and harmless', async () => {
