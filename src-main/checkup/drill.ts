@@ -147,7 +147,8 @@ function trialOfFacts(weakness: Weakness, row: CheckupRow, sources: Sources): Tr
     return { refusal: message.checkupFacts.underLoad(checkupCommand(checkup.subject, weakness.under_load!)) }
   const plan = parsed(experiment.text, systems)
   if ('refusal' in plan) return plan
-  const judged = plan.timeline.find(({ id }) => id === weakness.under_load)!
+  const judged = plan.timeline.find(({ id }) => id === weakness.under_load)
+  if (!judged) return { refusal: refusals.noFault }
   const times = timesOf(plan, judged, weakness.finding === 'no-recovery')
   return { weakness, ...experiment, plan, found: undefined, report: null, ...times }
 }

@@ -33,6 +33,8 @@ export interface Fact {
   /** absent = the usual one for its kind */
   advice?: Text
   requests: string[]
+  /** the request that `seen` tells of; absent = it names none */
+  told?: string | undefined
   /** the link whose caller has to change */
   link: string
   /** the link whose calls were broken, and how */

@@ -196,6 +196,7 @@ export function findNeeds(facts: Facts, dependences: readonly Dependence[]): Fac
     const shared = {
       // Behind a cache, only the misses fail.
       finding: isCached ? 'degraded' : 'outage',
+      told: request,
       requests: [request],
       link,
       fault: { link, kind: shown.kind },

@@ -106,10 +106,9 @@ function weaknessOf(facts: Facts, alike: Fact[], ids: string[], run: string): { 
 }
 
 /** Says what was seen, and names the requests that this leaves out. */
-function sentenceOf({ seen }: Fact, requests: readonly string[]): Message {
-  const words = seen.flatMap((text) => String(text).split(/[\s,.]+/))
-  const unnamed = requests.filter((name) => !words.includes(name))
-  const tell = unnamed.length < requests.length ? message.checkupFacts.alsoRequests : message.checkupFacts.requests
+function sentenceOf({ seen, told }: Fact, requests: readonly string[]): Message {
+  const unnamed = requests.filter((name) => name !== told)
+  const tell = told === undefined ? message.checkupFacts.requests : message.checkupFacts.alsoRequests
   return message.grammar.sentences([...seen, ...(unnamed.length > 0 ? [tell(unnamed)] : [])])
 }
 

@@ -1,7 +1,7 @@
 /** The facts about how long a caller waits. Each is at the link whose timeout has to change, whoever waits further out. */
 import { calleeOf } from '@shared/call-by-call/settings'
 import { ownWaitMs } from '@shared/descriptions/sections/promises'
-import { isAbout, message } from '@shared/languages/message'
+import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import { traitsOf } from '@shared/protocols/protocols'
 import { roughMs } from '@shared/result/words/waits'
@@ -44,6 +44,7 @@ export function findMissingTimeouts(facts: Facts, subject: Subject): Fact[] {
     {
       ...waitOn(facts, subject, say.title.noTimeoutSeen(...endsOf(link), roughMs(watchedMs))),
       seen: [flag.sentence, ...ofFallback(subject), ...noticed],
+      told: user && request!,
       isFlagged: true,
       undoesFallback: spared?.request,
       // A budget can end the watch before a sensible timeout would have.
@@ -65,7 +66,7 @@ export function findPartialTimeouts(facts: Facts, subject: Subject): Fact[] {
   const flag = flagOf('partial-timeout', subject)
   if (!flag || !holdsUpWork(subject)) return []
   const { link } = subject.call
-  const isOfBody = isAbout(flag.sentence, 'timeouts.flags.noBodyTimeout')
+  const isOfBody = flag.wait === 'stall'
   return [
     {
       ...waitOn(facts, subject, (isOfBody ? title.headOnlyTimeout : say.title.noConnectTimeout)(...endsOf(link))),
@@ -107,6 +108,7 @@ export function findInnerTimeouts(facts: Facts, subject: Subject): Fact[] {
       ...waitOn(facts, subject, title.innerTimeout(...endsOf(link))),
       kind: 'inner-timeout',
       seen: [flag.sentence, ...[failed, spared].flatMap((one) => (one ? tellOutcome(one) : []))],
+      told: failed?.request,
       advice: message.timeouts.remedies[flag.kind],
       undoesFallback: spared?.request,
       isFlagged: true,
@@ -160,6 +162,7 @@ export function findLongWaits(facts: Facts, subject: Subject): Fact[] {
       place: link,
       link,
       seen: [waited, ...ofFallback(subject), noticed, say.promised(limit.key, limit.ms, limit.isStated)],
+      told: outcome.request,
       fault: { link: call.link, kind: outcome.kind },
       isExpected: !limit.isStated && isSensible,
       isAnsweredInTime: !hasUserHung,

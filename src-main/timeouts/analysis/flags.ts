@@ -32,7 +32,8 @@ const [PAUSE_MIN_MS, UNPAUSED_FROM] = [20, 3]
 const UNCAPPED_FROM = 11
 
 type Measured = Pick<Timeouts, 'links' | 'requests'>
-type Found = { sentence: Message; outer?: string } | null
+/** `wait`: the one that a partial timeout doesn't cover */
+type Found = { sentence: Message; outer?: string; wait?: 'stall' | 'connect' } | null
 
 export interface Subject {
   call: CallTimeouts
@@ -109,10 +110,10 @@ const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
     const isEndless = (wait: typeof stall): boolean => wait?.seen === 'still-waiting' && wait.watched_ms > 2 * timeoutMs
     // Nothing shows whether a caller reads the body of an answer for which nobody waits.
     if (isEndless(stall) && !call.is_late)
-      return { sentence: say.noBodyTimeout(caller, name, timeoutMs, stall!.watched_ms) }
+      return { sentence: say.noBodyTimeout(caller, name, timeoutMs, stall!.watched_ms), wait: 'stall' }
     const endless = [connect, refused].find(isEndless)
     return endless
-      ? { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, endless.watched_ms) }
+      ? { sentence: say.noConnectTimeout(caller, calleeOf(link.link), timeoutMs, endless.watched_ms), wait: 'connect' }
       : null
   },
 

@@ -49,6 +49,12 @@ it('examines a system with a service that has the usual name of the load', async
   expect((await concludeFrom({ page: [{ link: 'web->users' }] })).expected).toEqual(['hard-dependency:users'])
 })
 
+it('names each request once, also one with the name of a service', async () => {
+  const call = { link: 'web->pay', timeoutMs: null }
+  const { first } = await concludeFrom({ page: [call], pay: [call] })
+  expect(first.sentence).toMatch(/page got no answer within 8 s\. This also affects pay\.$/)
+})
+
 describe('waits', () => {
   it('names a missing timeout once, at its own link, with the request, the call and the figures', async () => {
     const db: DrawnCall = {
