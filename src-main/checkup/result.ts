@@ -15,7 +15,7 @@ import { coverageOf } from './coverage'
 import { expectedChecks } from './experiments/expectations'
 import { type ExperimentKind, TIMEOUTS_ID } from './experiments/experiment'
 import { isOneAtATime } from './experiments/one-at-a-time'
-import { withHarmUnderLoad } from './facts/matrix'
+import { withLaterRuns } from './facts/later-runs'
 import { resultOfTimeouts } from './facts/timeouts-run'
 import type { Wanted } from './order'
 import { type Examined, notTried, type RowsProgress } from './progress'
@@ -60,6 +60,7 @@ export function resultOf(
   // Timeouts that were measured only for a chosen experiment don't make up for it if that tells nothing.
   const isAsked = (row: CheckupRow): boolean => row.id !== TIMEOUTS_ID || isAmong(TIMEOUTS_ID, subject.only)
   const counted = [...(hasLoad ? [] : [control!]), ...judged.rows.filter(isAsked)]
+  const effects = ofKind('call-by-call')[0]?.runs[0]?.report.effects
   const graph = callGraphOf(basis.plan)
   const unused = basis.control?.unused_links ?? []
   return {
@@ -79,7 +80,7 @@ export function resultOf(
     ...(unused.length > 0 && { unused_links: unused }),
     ...(graph && { graph }),
     ...diagnosis,
-    ...(measured?.matrix && { matrix: withHarmUnderLoad(measured.matrix, judged) }),
+    ...(measured?.matrix && { matrix: withLaterRuns(measured.matrix, judged, effects) }),
     ...(measured?.needs && { likely_needs: measured.needs }),
     not_examined: [...single.flatMap((one) => one.notExamined), ...diagnosis.not_examined!],
     coverage: coverageOf(basis, state.rows),

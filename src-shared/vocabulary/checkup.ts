@@ -110,18 +110,20 @@ export type KnownState = (typeof KNOWN_STATES)[number]
 /**
  * How a request fared without a service.
  *
+ * - `damages-data`: an effect of the request was lost, doubled or left half done.
  * - `breaks`: a process exited, or the request went on failing after the fault.
  * - `wrong-answers`: an answer claimed success, but was not what the request expects.
  * - `hangs`: its users waited longer than promised.
  * - `needless`: it failed, although it can do without the service, or doesn't call it.
  * - `needed`: it failed, in time.
  * - `optional`: it calls the service, and went on working while these calls failed.
- * - `unverified`: as `optional`, but it writes, and no check shows that its effects exist.
+ * - `unverified`: as `optional`, but it writes, and nothing has shown that its effects are right.
  * - `unused`: it was seen to cause no call to the service.
  * - `entry`: it is sent to the service.
  * - `not-seen`: no judged run tells.
  */
 export type Reliance =
+  | 'damages-data'
   | 'breaks'
   | 'wrong-answers'
   | 'hangs'

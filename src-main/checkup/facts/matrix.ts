@@ -1,6 +1,5 @@
 /** How each request fares without each service: the matrix of a check-up, and what `promises.needs` may list. */
 import { calleeOf, callerOf } from '@shared/call-by-call/settings'
-import type { Checkup } from '@shared/checkup/checkup'
 import type { Matrix } from '@shared/checkup/weaknesses'
 import { message } from '@shared/languages/message'
 import { linkNames } from '@shared/plan/topology/services'
@@ -13,7 +12,6 @@ import type { Dependence } from './needs'
 import { isBystander } from './uses'
 
 const OF_WAITS: readonly Fact['kind'][] = ['long-wait', 'head-only-timeout', 'unprotected-fallback']
-const HARMLESS: readonly Reliance[] = ['optional', 'unused', 'not-seen']
 
 /** Returns undefined if no request can depend on a service. */
 export function matrixOf(facts: Facts, dependences: readonly Dependence[], found: readonly Fact[]): Matrix | undefined {
@@ -24,7 +22,7 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
   const services = basis.plan.cluster.services
     .map(({ name }) => name)
     .filter((service) => called.includes(service) && requests.some(({ name }) => entryOf(facts, name) !== service))
-  const unverified = unverifiedWrites(facts, dependences)
+  const doubtful = doubtfulWrites(facts, dependences)
 
   function cellOf(request: string, service: string): Reliance {
     if (entryOf(facts, request) === service) return 'entry'
@@ -39,8 +37,7 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
     if (own.some(({ kind, isAnsweredInTime }) => OF_WAITS.includes(kind) && !isAnsweredInTime)) return 'hangs'
     if (kinds.includes('needed')) return 'needed'
     if (kinds.includes('needless') || own.some(({ undoesFallback }) => undoesFallback === request)) return 'needless'
-    if (unverified.some(({ names, link }) => names.includes(request) && calleeOf(link!) === service))
-      return 'unverified'
+    if (doubtful.some((one) => one.request === request && calleeOf(one.link) === service)) return 'unverified'
     if (kinds.length > 0) return kinds.includes('not-seen') ? 'not-seen' : 'optional'
     if (isBystander(timeouts, request, service)) return 'unused'
     // It calls the service only as a fallback.
@@ -51,37 +48,9 @@ export function matrixOf(facts: Facts, dependences: readonly Dependence[], found
   return services.length === 0 ? undefined : { services, requests: rows }
 }
 
-/** Adds what only a load shows: a request that suffers from a service which it can do without, and a doubtful write. */
-export function withHarmUnderLoad(
-  { services, requests }: Matrix,
-  { weaknesses = [], blind_spots: spots = [] }: Pick<Checkup, 'weaknesses' | 'blind_spots'>,
-): Matrix {
-  const coupled = weaknesses.filter(({ kind, confirmed }) => confirmed && (kind === 'spreads' || kind === 'crowds-out'))
-  const undelivered = spots.filter(({ kind }) => kind === 'undelivered-writes')
-  function cellOf(request: string, service: string, cell: Reliance): Reliance {
-    if (!HARMLESS.includes(cell)) return cell
-    // The id of such a weakness ends with the service, or with a link to it.
-    if (coupled.some((one) => one.requests.includes(request) && one.id.split(/:|->/).at(-1) === service))
-      return 'needless'
-    return undelivered.some(({ names, link }) => names.includes(request) && calleeOf(link!) === service)
-      ? 'unverified'
-      : cell
-  }
-  const rows = requests.map(({ name, cells }) => ({
-    name,
-    cells: cells.map((cell, at) => cellOf(name, services[at]!, cell)),
-  }))
-  return { services, requests: rows }
-}
-
-/** Returns the writes that were confirmed while a call failed that may store them, and whose effects no check looks for. */
-export function unverifiedWrites(facts: Facts, dependences: readonly Dependence[]): BlindSpot[] {
-  const { plan, description } = facts.basis
-  if (!promisesOf(description).keepsWrites) return []
-  // An implied check reads what a request has stored, and knows nothing of the message that it should have sent.
-  const isChecked = (request: string): boolean =>
-    plan.workload.checks?.some(({ kind, each, isImplied }) => kind === 'effect' && each === request && !isImplied) ??
-    false
+/** Returns the writes that were confirmed while a call failed that may store them. Single requests don't look at the data. */
+function doubtfulWrites(facts: Facts, dependences: readonly Dependence[]): Dependence[] {
+  if (!promisesOf(facts.basis.description).keepsWrites) return []
   const mayStore = ({ request, link }: Dependence): boolean => {
     const { calls = [] } = facts.timeouts.requests.find(({ name }) => name === request) ?? {}
     const { callsApplication } = traitsOn(facts, link)
@@ -94,9 +63,16 @@ export function unverifiedWrites(facts: Facts, dependences: readonly Dependence[
       )
     )
   }
-  const doubtful = dependences.filter(
-    (one) => one.kind === 'optional' && !isRead(facts, one.request) && !isChecked(one.request) && mayStore(one),
-  )
+  return dependences.filter((one) => one.kind === 'optional' && !isRead(facts, one.request) && mayStore(one))
+}
+
+/** Returns the doubtful writes whose effects no check looks for. */
+export function unverifiedWrites(facts: Facts, dependences: readonly Dependence[]): BlindSpot[] {
+  const { checks = [] } = facts.basis.plan.workload
+  // An implied check reads what a request has stored, and knows nothing of the message that it should have sent.
+  const isChecked = (request: string): boolean =>
+    checks.some(({ kind, each, isImplied }) => kind === 'effect' && each === request && !isImplied)
+  const doubtful = doubtfulWrites(facts, dependences).filter(({ request }) => !isChecked(request))
   return [...Map.groupBy(doubtful, ({ link }) => link)].map(([link, own]) => {
     const names = own.map(({ request }) => request)
     const sentence = message.blindSpots.undelivered(names, callerOf(link), calleeOf(link))

@@ -115,6 +115,7 @@ export const roughTime = (ms: number): string => duration(Math.ceil(ms / 10_000)
 const remedyRuns = ({ remedies }: Finding): string[] => remedies.flatMap(({ runs }) => runs)
 
 const TONES: Partial<Record<Reliance, Tone>> = {
+  'damages-data': 'bad',
   breaks: 'bad',
   'wrong-answers': 'bad',
   hangs: 'bad',

@@ -103,6 +103,7 @@ export const checkupReport = {
     declare: 'Declare these needs',
     request: 'Request',
     cells: {
+      'damages-data': 'damages data',
       breaks: 'breaks down',
       'wrong-answers': 'wrong answers',
       hangs: 'hangs',

@@ -95,6 +95,7 @@ export const checkupReport: typeof en.checkupReport = {
     declare: '声明这些强依赖',
     request: '请求',
     cells: {
+      'damages-data': '数据丢失或重复',
       breaks: '崩溃或无法恢复',
       'wrong-answers': '响应错误',
       hangs: '卡住',

@@ -14,6 +14,7 @@ import { openQuestions } from '../../../src-main/judge/blind-spots/open-question
 import { QUESTION, withQuestion } from '../../questions'
 import { judgeRecord } from '../../records/judged'
 import { checkedUp } from './drawn'
+import { drawTimeouts, GOOD } from './drawn-facts'
 
 const { model } = judgeRecord('call-by-call/ticket-shop')
 const found = model.report.effects!
@@ -41,6 +42,15 @@ it('each finding of a search on a fresh system is a confirmed weakness, with a p
   expect(experiment).toBe('call-by-call')
   expect(parse(plan!)).toMatchObject({ callByCall: { faults: [{ call: 'POST /charges' }] } })
   expect(parse(plan!).cluster).not.toHaveProperty('outline')
+})
+
+it('the matrix calls no service optional whose failure damages data, although users got good answers', async () => {
+  const order = ['payments', 'queue'].map((service) => ({ link: `orders->${service}`, user: GOOD }))
+  const timeouts = drawTimeouts({ order })
+  const draw = (id: string) => ({ more: id === 'timeouts' ? { timeouts } : { effects: found } })
+  const { services, requests } = (await checkedUp('ticket-shop', draw, { only: ['call-by-call'] })).result.matrix!
+  expect(services).toEqual(['payments', 'db', 'queue'])
+  expect(requests[0]).toEqual({ name: 'order', cells: Array(3).fill('damages-data') })
 })
 
 it('answers also come late where a caller repeats a call only after its timeout', () => {

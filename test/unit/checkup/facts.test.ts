@@ -1,11 +1,13 @@
 /** The weaknesses, the matrix and the needs that follow from drawn facts of single requests. */
 import { describe, expect, it } from 'vitest'
+import type { Effects } from '@shared/call-by-call/effects'
 import { withAccepted } from '@shared/checkup/accepted'
 import type { Matrix } from '@shared/checkup/weaknesses'
 import { parsePlan } from '@shared/plan/parse'
 import type { LastingDamage, Wait } from '@shared/timeouts/timeouts'
-import { withHarmUnderLoad } from '../../../src-main/checkup/facts/matrix'
+import { withLaterRuns } from '../../../src-main/checkup/facts/later-runs'
 import { concludeFrom, type DrawnCall, type DrawnRequests, drawTimeouts, FAILED, GOOD, WRONG } from './drawn-facts'
+import { fromLoad } from './history'
 
 const ENDLESS: Wait = { ms: null, watched_ms: 8_000, seen: 'still-waiting' }
 const AT_ONCE = { attempts: 3, pauses_ms: [1, 1] }
@@ -390,7 +392,7 @@ describe('the matrix and the proposed needs', () => {
     const { matrix, first } = await concludeFrom({ ...single({ timeoutMs: null }), home: [{ link: 'web->db' }] })
     const crowded = { ...first, id: 'crowds-out:pay', kind: 'crowds-out' as const, requests: ['home'] }
     const cellsOf = ({ requests }: Matrix) => requests.map(({ cells }) => cells[0])
-    expect([matrix!, withHarmUnderLoad(matrix!, { weaknesses: [crowded] })].map(cellsOf)).toEqual([
+    expect([matrix!, withLaterRuns(matrix!, { weaknesses: [crowded] })].map(cellsOf)).toEqual([
       ['hangs', 'unused'],
       ['hangs', 'needless'],
     ])
@@ -406,7 +408,7 @@ describe('the matrix and the proposed needs', () => {
     expect(weaknesses).toEqual([])
   })
 
-  it('don’t call a write safe that is confirmed while its call fails, unless a check looks for its effect', async () => {
+  it('don’t call a write safe that is confirmed while its call fails, unless it has a check and was searched', async () => {
     const requests: DrawnRequests = {
       post: [
         { link: 'web->queue', kind: 'write', user: GOOD },
@@ -417,6 +419,25 @@ describe('the matrix and the proposed needs', () => {
     expect([cell('post', 'queue'), cell('post', 'tips')]).toEqual(['unverified', 'optional'])
     expect(blindSpots).toMatchObject([{ kind: 'undelivered-writes', names: ['post'], link: 'web->queue' }])
     const checks = { kept: { each: 'post', then: { to: 'web', http: 'GET /kept/${uuid}' } } }
-    expect((await concludeFrom(requests, { described: { checks } })).cell('post', 'queue')).toBe('optional')
+    const checked = await concludeFrom(requests, { described: { checks } })
+    const cellAfter = (left: number, spots = checked.blindSpots) => {
+      const effects = { findings: [], inconclusive: null, requests: [{ name: 'post', footprint: {}, not_tried: left }] }
+      return withLaterRuns(checked.matrix!, { blind_spots: spots }, effects as unknown as Effects).requests[0]!.cells[0]
+    }
+    expect([checked.blindSpots, checked.cell('post', 'queue')]).toEqual([[], 'unverified'])
+    expect([cellAfter(0), cellAfter(1), cellAfter(0, blindSpots)]).toEqual(['optional', 'unverified', 'unverified'])
+  })
+
+  it.each([
+    ['dead-connections', 'no-recovery', true, 'breaks'],
+    ['dead-connections', 'no-recovery', false, 'optional'],
+    ['lost-writes', 'lost-writes', true, 'damages-data'],
+    ['outage', 'outage', true, 'needless'],
+  ] as const)('show %s (%s) of a load, confirmed: %s', async (kind, finding, confirmed, cell) => {
+    const { matrix } = await concludeFrom(single({ user: GOOD }))
+    const weaknesses = [
+      fromLoad(`${kind}:pay`, 'pay-down', { finding, confirmed, link: 'web->pay', requests: ['page'] }),
+    ]
+    expect(withLaterRuns(matrix!, { weaknesses }).requests[0]!.cells).toEqual([cell])
   })
 })
