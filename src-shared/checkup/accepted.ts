@@ -26,7 +26,7 @@ export function withAccepted(
   const isNamedBy = ({ weakness: id }: Acceptance, weakness: Weakness): boolean =>
     id === weakness.id || weakness.other_ids?.includes(id) || id === formerIdAmong(written, weakness, weaknesses)
   const entryFor = (weakness: Weakness, symptom: FindingKind | null): Acceptance | undefined =>
-    entries.find((entry) => isNamedBy(entry, weakness) && covers(entry, weakness.kind, symptom))
+    entries.find((entry) => isNamedBy(entry, weakness) && covers(entry, symptom))
   const isAccepted = (row: string, finding: FindingKind): boolean => {
     const own = weaknesses.filter(({ shown_by }) => shown_by.some((one) => one.row === row && one.finding === finding))
     return own.length > 0 && own.every((weakness) => entryFor(weakness, finding))
@@ -61,9 +61,10 @@ export function formerIdAmong(written: readonly string[], weakness: Weakness, al
   return ids.every((id) => written.includes(id)) ? ids[alike.indexOf(weakness)]! : null
 }
 
-function covers({ finding }: Acceptance, kind: Weakness['kind'], symptom: FindingKind | null): boolean {
+/** An id that begins with a symptom accepts that symptom, also when its weakness has since been named by its cause. */
+function covers({ weakness: id, finding }: Acceptance, symptom: FindingKind | null): boolean {
   if (symptom === null) return true
-  const worst = finding ?? FINDINGS.find((one) => one === kind)
+  const worst = finding ?? FINDINGS.find((one) => id.startsWith(`${one}:`))
   return worst === undefined ? !isSevere(symptom) : FINDINGS.indexOf(symptom) >= FINDINGS.indexOf(worst)
 }
 

@@ -28,6 +28,8 @@ export interface Explanation {
   formerPlace?: string
   /** the places that it has in other experiments */
   otherPlaces?: string[]
+  /** the id that earlier versions gave it, if that was of another kind */
+  otherId?: string
   /** the symptoms that the explanation covers; one without any is ignored */
   symptoms: Symptom[]
   /** further ones that follow from those, and so can't confirm it */

@@ -18,7 +18,7 @@ import { canReach } from '../paths'
 import { type Case, type Symptom, withMetric } from './cause'
 
 /** How bad requests ended: too late but right, without an answer while their users waited, or with an error. */
-export type RequestEnding = 'late' | 'unanswered' | 'error'
+type RequestEnding = 'late' | 'unanswered' | 'error'
 
 export const endingOf = ({ error }: RequestImpact): RequestEnding =>
   error?.error === LATE

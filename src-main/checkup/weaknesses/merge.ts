@@ -53,9 +53,10 @@ function causesOf(part: Part, all: readonly Part[]): Part[] {
   const others = all.filter(
     (other) => other !== part && other.weight > -Infinity && (part.weakness.is_expected || !other.weakness.is_expected),
   )
-  const named = part.clues ? others.filter((other) => isKnown(other) && hasId(other.weakness, id)) : []
+  // An id such as `no-recovery:db` fits each caller of db, so the links and the requests decide if they can.
+  const mayFit = (other: Part): boolean => kind !== 'no-recovery' || isSuspect(part, other) || shareRequest(part, other)
+  const named = others.filter((other) => part.clues && isKnown(other) && hasId(other.weakness, id) && mayFit(other))
   const related = others.filter((other) => other.weakness.id !== id && RELATIONS.some((isOf) => isOf(part, other)))
-  // An id such as `no-recovery:db` fits each caller of db, so the links decide if they can.
   if (named.length > 0)
     return named.some((one) => related.includes(one)) ? named.filter((one) => related.includes(one)) : named
   const isCovered = requests.every((name) => related.some(({ weakness }) => weakness.requests.includes(name)))

@@ -88,7 +88,7 @@ interface Context {
 }
 
 function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt, counts, onFresh }: Context): Part {
-  const { kind, place, formerPlace, otherPlaces = [], symptoms: own, following = [], known } = found
+  const { kind, place, formerPlace, otherPlaces = [], otherId, symptoms: own, following = [], known } = found
   const { report, experiment, broken } = one
   const countsIn = (some: Symptom[]): Count[] =>
     counts.filter(({ finding }) => some.some((symptom) => findingOf(symptom, report) === finding))
@@ -108,7 +108,7 @@ function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt,
   const [error] = affected.flatMap((it) => it.error ?? []).sort((a, b) => b.requests - a.requests)
   const advice = remedyFor(kind, report, found)
   const suspects = found.suspects ?? (found.link ? [found.link] : broken.suspects)
-  const others = distinct(otherPlaces).filter((other) => other !== place)
+  const others = [...otherPlaces.map((other) => `${kind}:${other}`), ...(otherId ? [otherId] : [])]
   const writers = found.service ? [found.service] : suspects.map((link) => endsOf(link)[0])
   const logged = writers.map((service) => traceOf(service, report)).find(Boolean)
   // Earlier faults, or the wait after them, are a part of no experiment that can be named.
@@ -118,7 +118,7 @@ function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt,
     weakness: {
       ...{ id: `${kind}:${place}`, kind, title: found.title },
       ...(formerPlace && { former_id: `${kind}:${formerPlace}` }),
-      ...(others.length > 0 && { other_ids: others.map((other) => `${kind}:${other}`) }),
+      ...(others.length > 0 && { other_ids: others }),
       ...(advice && { advice }),
       sentence: message.grammar.sentences([...found.seen, ...closedByLab(one), ...(caveat ? [caveat] : [])]),
       ...{ ...shown, run: report.run, requests, ...placeOnMap(found, requests, one) },

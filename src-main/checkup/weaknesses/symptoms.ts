@@ -51,7 +51,7 @@ function atStoppedEntries(one: Case): Explanation[] {
   if (service === null || !one.broken.stopped.includes(service)) return []
   const symptoms = failures(one).filter(({ op }) => op !== undefined && entryOf(op, one.basis) === service)
   if (symptoms.length === 0) return []
-  const found = { place: service, service, symptoms, isExpected: true }
+  const found = { place: service, otherId: `hard-dependency:${service}`, service, symptoms, isExpected: true }
   return [{ ...found, kind: 'single-point', title: title.singlePoint(service), seen: plainly(symptoms, one) }]
 }
 

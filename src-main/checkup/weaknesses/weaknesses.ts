@@ -34,6 +34,7 @@ export function diagnosisOf(
 /** Whether other attempts have confirmed each weakness that this one shows, with a symptom that is at least as bad. */
 export function isConfirmedElsewhere(attempt: ExperimentRuns, all: readonly ExperimentRuns[]): boolean {
   const own = partsOf(attempt, [])
+  if (own.length === 0) return false
   const others = all.flatMap((other) => (other === attempt ? [] : partsOf(other, [])))
   const causes = [...byCause([...others, ...own]).values()]
   return own.every((part) =>

@@ -231,3 +231,11 @@ it('an inconclusive search can be accepted, and is still said first. No other bl
   const dropped = { kind: 'undelivered-writes' as const, names: ['order'], link: 'orders->stock', sentence: 'Lost.' }
   expect((await strict(dropped.kind, { more: { blind_spots: [dropped] } })).answer).toBe('open')
 })
+
+it('an id that names a symptom accepts it also after its cause has been found', () => {
+  const [id, former] = ['never-calls-again:orders->payments', 'no-recovery:payments']
+  const weakness = { id, other_ids: [former], kind: 'never-calls-again', finding: 'no-recovery', shown_by: [] }
+  const stateOf = (written: string) =>
+    withAccepted([], [weakness as never], [{ weakness: written, because: 'known' }]).accepted![0]!.state
+  expect([stateOf(former), stateOf(id)]).toEqual(['applied', 'exceeded'])
+})

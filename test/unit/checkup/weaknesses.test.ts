@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { LinkPeriod, RequestImpact } from '@shared/run/figures/impact'
 import { CAUSES } from '@shared/vocabulary/checkup'
+import { byCause, ofKnown } from '../../../src-main/checkup/weaknesses/merge'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
 import { checkedUp, type Drawn } from './drawn'
@@ -195,4 +196,18 @@ it('a missing recovery is one weakness for a service, and hides no outage of a r
     ['no-recovery', ['order']],
     ['outage', ['view']],
   ])
+})
+
+it('a missing recovery is a weakness of its own if single requests have shown one only on another way', () => {
+  const stuck = { finding: 'no-recovery', confirmed: true, shown_by: [] }
+  const known = ofKnown({
+    ...{ ...stuck, id: 'blocked:orders->db', other_ids: ['no-recovery:db'], kind: 'blocked' },
+    ...{ link: 'orders->db', requests: ['order'] },
+  } as never)
+  const idsWith = (link: string, request: string): string[] => {
+    const weakness = { ...stuck, id: 'no-recovery:db', kind: 'no-recovery', requests: [request] } as never
+    return [...byCause([known, { weakness, weight: 0, clues: { suspects: [link], isVague: false } }]).keys()]
+  }
+  expect(idsWith('orders->db', 'order')).toEqual(['blocked:orders->db'])
+  expect(idsWith('stock->db', 'view')).toEqual(['blocked:orders->db', 'no-recovery:db'])
 })
