@@ -29,7 +29,7 @@ const SYMPTOMS: Record<EffectKind, FindingKind> = {
 }
 
 /**
- * Returns a row for each finding, or else one for the search.
+ * Returns a row for each finding. The search has one of its own if it has no finding, or its run was not usable.
  * @param forPeople returns the text of a plan as people get it
  */
 export function resultOfSearch(search: ExperimentRuns, forPeople: PlanWriter['forPeople']): OwnResult {
@@ -39,13 +39,14 @@ export function resultOfSearch(search: ExperimentRuns, forPeople: PlanWriter['fo
     notExamined: [...(report ? questionsIn(report) : []), ...(effects?.faults_hit ? gapsIn(effects) : [])],
     blindSpots: effects ? doubtsAbout(effects) : [],
   }
-  if (!effects?.findings.length)
-    return { rows: [rowWithoutFinding(search, ...withoutFinding(search), forPeople)], weaknesses: [], ...gaps }
-  const rows = effects.findings.map((found) => ({
+  const findings = effects?.findings ?? []
+  const isToldByFindings = findings.length > 0 && isUsable(report!)
+  const own = isToldByFindings ? [] : [rowWithoutFinding(search, ...withoutFinding(search), forPeople)]
+  const rows = findings.map((found) => ({
     ...rowOf(`${search.id}-${found.id}`, found, report!.run),
     plan: forPeople(findingPlan(search.text, found), search.basis.plan.seed),
   }))
-  return { rows, weaknesses: rows.map((row, at) => weaknessOf(row, effects.findings[at]!)), ...gaps }
+  return { rows: [...own, ...rows], weaknesses: rows.map((row, at) => weaknessOf(row, findings[at]!)), ...gaps }
 }
 
 function withoutFinding({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {

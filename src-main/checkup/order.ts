@@ -20,7 +20,7 @@ import type { RowProgress, StoredVariant } from './variants'
 
 /** In the order of the list above. */
 const PURPOSES = ['facts', 'control', 'confirmation', 'follow-up', 'probe', 'first', 'last-try', 'remedy'] as const
-export type Purpose = (typeof PURPOSES)[number]
+type Purpose = (typeof PURPOSES)[number]
 
 export interface Wanted {
   slot: Slot
@@ -39,7 +39,7 @@ export function wantedBy({ rows, sequels, remedies, probe }: RowsProgress, soFar
   const wanted = (of: StoredVariant, purpose: Purpose, row: string): Wanted => {
     const isWarm = (purpose === 'first' || purpose === 'probe') && !ran.has(of.variant)
     return {
-      slot: { variant: of.variant, round: of.runs.length, ...(isWarm && { isWarm }) },
+      slot: { variant: of.variant, round: purpose === 'facts' ? 0 : of.runs.length, ...(isWarm && { isWarm }) },
       of,
       purpose,
       row,

@@ -7,6 +7,7 @@ import { formatDuration } from '@shared/yaml/units'
 import { isUsable } from '@shared/run/evidence'
 import type { Report } from '@shared/run/report'
 import type { CheckupSubject } from '@shared/checkup/checkup'
+import { guardOf } from '@shared/run/studies/repeat'
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
 import { descriptionFor, type Systems } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
@@ -155,16 +156,27 @@ function rowsOf(seen: EarlierResults, sources: Sources): Battery {
   return { rows: withFollowers(rows).map((row, _, all) => unlessKnown(row, all)), hasLoad, basis, probe, reactionMs }
 }
 
-/** A run without a load confirms its findings by itself. */
+/**
+ * A run without a load confirms its findings by itself. One that was stopped, or that a smaller budget has shortened, is
+ * repeated, and what it has found counts until then.
+ */
 function singleRun(experiment: Experiment, basis: Basis, context: Context): RowProgress {
   const { id, name, lengthMs } = experiment
   const variant = isShortened(experiment, basis) ? `${id} in ${formatDuration(lengthMs(basis))}` : id
   const isDraft = isWaiting(experiment, context)
-  const own = context.writer.variantOf(variant, experiment, basis, context.soFar, { isDraft })
-  const need = own.runs.length === 0 ? 'first' : null
-  const row: RowProgress = { ...own, id, name, experiment, basis, isDraft, need, skipped: null }
+  const { writer, soFar } = context
+  const own = writer.variantOf(variant, experiment, basis, soFar, { isDraft })
+  const ended = { ...soFar, runs: soFar.runs.filter(({ report }) => !wasInterrupted(report)) }
+  const whole = [id, variant].flatMap((one) => runsOf(one, ended))
+  const earlier = soFar.runs.flatMap(({ variant: one }) =>
+    one === id || one.startsWith(`${id} in `) ? runsOf(one, soFar) : [],
+  )
+  const [runs, need] = whole.length > 0 ? [whole.slice(0, 1), null] : [earlier.slice(-1), 'first' as const]
+  const row: RowProgress = { ...own, runs, id, name, experiment, basis, isDraft, need, skipped: null }
   return skipping(row, whySkipped(row, context))
 }
+
+const wasInterrupted = ({ end, stopped_by: by }: Report): boolean => end === 'CANCELED' && guardOf(by) === null
 
 const isWaiting = ({ after = [] }: Experiment, { seen }: Context): boolean => after.some((id) => !seen.runs.has(id))
 
@@ -237,7 +249,7 @@ export const notTried = (why: Text): ExperimentRuns['skipped'] => ({ state: 'not
 const skipping = (row: RowProgress, skipped: ExperimentRuns['skipped']): RowProgress =>
   skipped === null ? row : { ...row, skipped, need: null }
 
-export const isUsableRun = ({ report }: StudyRun): boolean => isUsable(report)
+const isUsableRun = ({ report }: StudyRun): boolean => isUsable(report)
 
 /** Returns how long the system took to serve again while the node was still dead; null = it didn't. */
 function reactionIn({ report }: StudyRun): number | null {

@@ -1,6 +1,6 @@
 /** Writes the result of a check-up from its runs so far. */
 import { withAccepted } from '@shared/checkup/accepted'
-import { type Checkup, type CheckupRow, isAmong } from '@shared/checkup/checkup'
+import { type Checkup, type CheckupRow, isAmong, isWeakness } from '@shared/checkup/checkup'
 import { byHarm } from '@shared/checkup/harm'
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
@@ -58,8 +58,10 @@ export function resultOf(
     ...blindSpotsField([...attempts.flatMap(({ runs }) => blindSpotsIn(runs, basis)), ...searchSpots]),
   }
   // Timeouts that were measured only for a chosen experiment don't make up for it if that tells nothing.
-  const isAsked = (row: CheckupRow): boolean => row.id !== TIMEOUTS_ID || isAmong(TIMEOUTS_ID, subject.only)
-  const counted = [...(hasLoad ? [] : [control!]), ...judged.rows.filter(isAsked)]
+  const isAsked = ({ id, experiment = id }: CheckupRow): boolean =>
+    experiment !== TIMEOUTS_ID || isAmong(TIMEOUTS_ID, subject.only)
+  const counted = [...(hasLoad ? [] : [control!]), ...judged.rows.filter((row) => isAsked(row) || isWeakness(row))]
+  const isComplete = schedule.next === null
   const effects = ofKind('call-by-call')[0]?.runs[0]?.report.effects
   const graph = callGraphOf(basis.plan)
   const unused = basis.control?.unused_links ?? []
@@ -71,7 +73,7 @@ export function resultOf(
     started: header.started,
     end: header.end,
     seconds: header.seconds,
-    ...conclusionOf({ ...judged, rows: counted }, isBroken, schedule.next === null, cut, triedWithoutLoad(attempts)),
+    ...conclusionOf({ ...judged, rows: counted }, isBroken, isComplete, cut, triedWithoutLoad(attempts), isAsked),
     ...(cut && { left_out: rows.map(({ id }) => id).filter((id) => cut.leftOut.includes(id)) }),
     promises: promisesIn(state.rows[0]!, basis),
     reaction_ms: state.reactionMs,
@@ -106,8 +108,9 @@ function cutByBudget({
   schedule,
 }: CheckupState): Parameters<typeof conclusionOf>[3] {
   if (schedule.next !== null || budgetMs === undefined || wanted.length === 0) return null
-  // An experiment that only lacks its last try or its confirmation has run.
-  const isUntried = ({ id, need }: RowProgress): boolean => need === 'first' && wanted.some(({ row }) => row === id)
+  // An experiment that only lacks its last try, its confirmation or a longer search has run.
+  const isUntried = ({ id, need, experiment, runs }: RowProgress): boolean =>
+    need === 'first' && wanted.some(({ row }) => row === id) && !(isOneAtATime(experiment) && runs.length > 0)
   return { budgetMs, leftOut: rows.filter(isUntried).map(({ id }) => id) }
 }
 

@@ -172,6 +172,7 @@ function stateOf(run: StudyRun, { demand, kind, onlyReplica, singlePoints }: Exp
  * @param rows the first one has no fault
  * @param cut the budget that has ended the check-up, and the ids of the rows that it left out; null = none has
  * @param single what the runs without a load have tried
+ * @param isAsked whether a row is enough for a good answer
  */
 export function conclusionOf(
   { rows, ...terms }: Pick<Checkup, 'rows' | 'weaknesses' | 'strict' | 'blind_spots' | 'accepted'>,
@@ -179,10 +180,11 @@ export function conclusionOf(
   isComplete: boolean,
   cut: { budgetMs: number; leftOut: readonly string[] } | null,
   single: { links: number; faults: number },
+  isAsked: (row: CheckupRow) => boolean,
 ): Pick<Checkup, 'answer' | 'summary'> {
   const [control, ...others] = rows as [CheckupRow, ...CheckupRow[]]
   const faults = others.filter(({ id }) => !cut?.leftOut.includes(id))
-  const cutShort = cut && message.checkupAgenda.cutShort(cut.budgetMs, cut.leftOut.length)
+  const cutShort = cut && message.checkupAgenda.cutShort(cut.budgetMs, others.length - faults.length)
   const severe = rows.flatMap(({ findings }) =>
     findings.filter(({ finding, accepted }) => isSevere(finding) && !accepted),
   )
@@ -199,7 +201,7 @@ export function conclusionOf(
       : { answer: 'open', summary: say.summary.noRun }
   const spots = terms.blind_spots?.filter((spot) => !terms.accepted?.some((entry) => acceptsBlindSpot(entry, spot)))
   const hasDoubts = faults.some(({ state }) => state === 'unknown') || (terms.strict && spots?.some(leavesUnverified))
-  const isOpen = !isComplete || severe.length > 0 || hasDoubts || !faults.some(isJudged)
+  const isOpen = !isComplete || severe.length > 0 || hasDoubts || !faults.filter(isAsked).some(isJudged)
   const tallies = talliesOf(faults, terms.weaknesses ?? [], single)
   return {
     answer: hasFailed ? 'failed' : isOpen ? 'open' : 'passed',
@@ -214,7 +216,7 @@ function talliesOf(
   single: Parameters<typeof conclusionOf>[4],
 ): Text[] {
   const isApart = single.links + single.faults > 0
-  const apart = isApart ? faults.filter(hasNoLoad) : []
+  const apart = isApart ? faults.filter((row) => hasNoLoad(row) && row.state !== 'unknown') : []
   const counted = faults.filter((row) => !apart.includes(row))
   const shown = listedIn({ weaknesses }).filter(({ shown_by }) =>
     shown_by.some(({ row }) => apart.some(({ id }) => id === row)),

@@ -31,9 +31,10 @@ export function scheduleOf(wanted: readonly Wanted[], pace: TimeEstimate, budget
 /** Whether it is a run under load that may bring a new finding. */
 const isExperiment = ({ purpose }: Wanted): boolean => ['probe', 'first', 'last-try'].includes(purpose)
 
+/** An earlier run without a load was cut, so it doesn't tell how long the next one takes. */
 function neededMs(one: Wanted, pace: TimeEstimate): number {
   const usualMs = ownMs(one, pace) + reserveOf(one) * freshMs(one, pace)
-  const isNew = one.of.runs.length === 0
+  const isNew = one.of.runs.length === 0 || one.purpose === 'facts'
   return isNew ? Math.max(usualMs, pace.aroundMs.fresh + longestMs(one.of.plan!)) : usualMs
 }
 

@@ -30,5 +30,6 @@ export function withProtocolFor(examined: Examined, isChosen: (service: Service)
   }
   const outline = outlineText(outlineOfSystem(description))
   const text = applyEdits(examined.text, [(now) => setValue(now, 'cluster.outline', outline)])
-  return { ...examined, text, systems, plan: parsePlan(text, systems).plan!, formerPlan: examined.plan }
+  const { formerPlan = examined.plan } = examined
+  return { ...examined, text, systems, plan: parsePlan(text, systems).plan!, formerPlan }
 }

@@ -1,6 +1,6 @@
 /** Selects the experiments of a check-up: those that a person has chosen, or else those worth a run, and those that they need. */
 import type { Plan } from '@shared/plan/plan'
-import { type CheckupSubject, isAmong } from '@shared/checkup/checkup'
+import { type CheckupSubject, isAmong, isSelected } from '@shared/checkup/checkup'
 import { batteryOf, probeOf } from './battery'
 import { CONTROL } from './experiments/control'
 import { type Demand, type Experiment, type EarlierResults, TIMEOUTS_ID } from './experiments/experiment'
@@ -11,7 +11,7 @@ import { linksTowards } from './paths'
 /** Faults with these demands last as long as they do, however long a failover takes. */
 const OWN_LENGTH: readonly Demand['kind'][] = ['steady', 'dependency', 'restart', 'recovery']
 
-export interface ExperimentSelection {
+interface ExperimentSelection {
   /** in the order of their rows. The first has no fault */
   experiments: Experiment[]
   /** the id of the one that shows how long faults on nodes have to last; undefined = none needs that */
@@ -34,7 +34,8 @@ export function selectExperiments(
 ): ExperimentSelection {
   const own = batteryOf(plan, seen)
   const former = (formerPlan ? batteryOf(formerPlan, seen) : []).filter(({ id }) => !own.some((one) => one.id === id))
-  const battery = [...own, ...former.map((one) => ({ ...one, onlyIfNamed: true }))]
+  const known = [...own, ...former.map((one) => ({ ...one, onlyIfNamed: true }))]
+  const battery = [...known, ...droppedFrom(known, choice, plan)]
   const chosen = battery.filter((one) => isChosen(one, choice, seen))
   const selected = new Set(chosen)
   // A set is iterated in the order of insertion, including what is added on the way.
@@ -53,6 +54,13 @@ export function selectExperiments(
     probe: probe?.id,
     hasLoad: [...selected].some((one) => !isOneAtATime(one)),
   }
+}
+
+/** Earlier runs can take an experiment out of the battery. It stays if a pattern or a retest has selected nothing else. */
+function droppedFrom(known: readonly Experiment[], { only, again }: Choice, plan: Plan): Experiment[] {
+  const patterns = again?.flatMap(({ retest }) => (retest.kind === 'load' ? retest.experiment : [])) ?? only
+  const idle = patterns.filter((pattern) => !known.some(({ id }) => isSelected(id, pattern)))
+  return idle.length > 0 ? batteryOf(plan).filter(({ id }) => isAmong(id, idle)) : []
 }
 
 /** An experiment that has run keeps its row, even if a later run makes it needless. */

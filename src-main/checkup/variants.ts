@@ -55,7 +55,7 @@ export class PlanWriter {
       lengthMs(basis),
       basis.faultMs,
       basis.control?.run,
-      !basis.timeouts,
+      basis.timeouts?.took_ms,
       isDraft,
     ])
     return this.variantWith(variant, soFar, () => planOf(experiment, basis, settings), key)

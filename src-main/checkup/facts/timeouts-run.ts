@@ -4,6 +4,7 @@ import type { Text } from '@shared/languages/text'
 import { reasonOf } from '@shared/result/outcome'
 import { isUsable } from '@shared/run/evidence'
 import type { RowState } from '@shared/vocabulary/checkup'
+import { whyUnfinished } from '../experiments/one-at-a-time'
 import { type ExperimentRuns, type OwnResult, rowWithoutFinding } from '../rows'
 import type { PlanWriter } from '../variants'
 import { resultOfFacts } from './result'
@@ -22,10 +23,11 @@ function stateOf({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {
   if (run === undefined) return skipped ? [skipped.state, skipped.why] : ['waiting', '']
   const { report } = run
   if (!isUsable(report) || !report.timeouts) return ['unknown', reasonOf(report)]
-  const { links, requests, uses = [], inconclusive } = report.timeouts
-  if (links.length === 0) return ['not-exercised', inconclusive ?? reasonOf(report)]
+  const { links, requests, uses = [] } = report.timeouts
+  const unfinished = whyUnfinished(report.timeouts)
+  if (links.length === 0) return ['not-exercised', unfinished ?? reasonOf(report)]
   const measured = message.checkupCalls.measured(links.length, requests.length)
-  if (inconclusive !== null) return ['unverified', message.grammar.sentences([measured, inconclusive])]
+  if (unfinished !== null) return ['unverified', message.grammar.sentences([measured, unfinished])]
   const wasNoticed = uses.some(({ after }) => Object.values(after).some(({ got }) => got === 'error' || got === 'none'))
   return [wasNoticed ? 'promised' : 'survived', measured]
 }

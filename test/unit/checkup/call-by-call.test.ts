@@ -120,6 +120,57 @@ it('a search that has hit no call is not exercised', async () => {
   expect([row('call-by-call').state, result.answer]).toEqual(['not-exercised', 'open'])
 })
 
+it('the weaknesses of the timeouts don’t make up for a chosen search that tells nothing', async () => {
+  const timeouts = drawTimeouts({ order: [{ link: 'orders->payments', timeoutMs: null }] })
+  const draw = (id: string) => ({ more: id === 'timeouts' ? { timeouts } : { effects: { ...nothing, faults_hit: 0 } } })
+  const { result } = await checkedUp('shop', draw, { only: ['call-by-call'] })
+  expect(result.weaknesses).not.toEqual([])
+  expect(result.answer).toBe('open')
+})
+
+describe('a search with findings', () => {
+  const expectations = [{ metric: 'effects.findings', held: false }]
+  const ending = (end: string, options: Parameters<typeof checkedUp>[2] = {}) => {
+    const more = { effects: found, expectations, end, stopped_by: end === 'CANCELED' ? 'person' : null } as never
+    const draw = (id: string) => (id === 'call-by-call' ? { more } : {})
+    return checkedUp('ticket-shop', draw, { only: ['call-by-call'], ...options })
+  }
+
+  it('that has ended with an error is not judged, and keeps them', async () => {
+    const { row, result } = await ending('ERRORED')
+    expect([row('call-by-call').state, result.weaknesses!.length]).toEqual(['unknown', 4])
+  })
+
+  it('that was stopped keeps them, and is repeated when the check-up continues', async () => {
+    const stopped = await ending('CANCELED', { stopAfter: 2 })
+    expect([stopped.result.end, stopped.result.weaknesses!.length]).toEqual(['CANCELED', 4])
+    const { runs, row } = await ending('COMPLETED', { stored: stopped.runs })
+    expect(runs.map(({ variant }) => variant)).toEqual(['timeouts', 'call-by-call', 'call-by-call'])
+    expect(row('call-by-call')).toBeUndefined()
+  })
+
+  it('keeps them if a larger budget has no time to repeat it', async () => {
+    const first = await ending('COMPLETED', { budgetMs: 22_000 })
+    const { result, runs } = await ending('COMPLETED', { budgetMs: 25_000, stored: first.runs })
+    expect(runs).toEqual(first.runs)
+    expect([result.answer, result.weaknesses!.length]).toEqual(['failed', 4])
+  })
+
+  it('is not repeated with a smaller budget', async () => {
+    const { runs } = await ending('COMPLETED')
+    expect((await ending('COMPLETED', { budgetMs: 60_000, stored: runs })).runs).toEqual(runs)
+  })
+})
+
+it('timeouts that have run out of time are not survived, and the search then waits as long as ever', async () => {
+  const gap = { sentence: message.timeouts.notMeasured.overBudget(12_000) }
+  const calls = [{ link: 'orders->payments', user: GOOD, timeoutMs: 100 }]
+  const timeouts = drawTimeouts({ order: calls }, { not_measured: [gap] })
+  const draw = (id: string) => (id === 'timeouts' ? { more: { timeouts } } : {})
+  const { row, allPlans } = await checkedUp('shop', draw, { only: ['call-by-call'] })
+  expect([row('timeouts').state, allPlans[1]!.callByCall!.settleMs]).toEqual(['unverified', 3_000])
+})
+
 it('a search that has left the system broken is not judged', async () => {
   const { row, result } = await searched({ ...nothing, inconclusive: message.footprints.inconclusive.broken })
   expect([row('call-by-call').state, result.answer]).toEqual(['unknown', 'open'])

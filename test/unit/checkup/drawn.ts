@@ -24,6 +24,8 @@ export interface Drawn extends Partial<Pick<Report, 'valid' | 'warm_up' | 'bad_b
   backMs?: number
   /** when each outage began, after the fault's effect; by default there is one, at once */
   onsetsMs?: number[]
+  /** how long after the fault's effect another node is the leader */
+  electedMs?: number
   notShown?: string
   /** the nodes or links that the values come from */
   places?: string[]
@@ -206,7 +208,7 @@ function runOf(variant: string, run: string, seed: number, plan: Plan, drawn: Dr
       requested_ms: FAULT_AT_MS,
       effective_ms: FAULT_AT_MS,
       undone_ms: FAULT_AT_MS + Number(forMs),
-      elected_ms: null,
+      elected_ms: drawn.electedMs === undefined ? null : FAULT_AT_MS + drawn.electedMs,
     },
     onset_ms: onsets_ms[0] ?? null,
     restored_ms: backMs === undefined ? null : FAULT_AT_MS + backMs,

@@ -64,32 +64,33 @@ describe('the order', () => {
 })
 
 describe('an experiment that follows from earlier runs', () => {
+  const LONG = 'slow-leader-long'
+
   it('can be selected alone, and comes after those that it needs', async () => {
-    const { variants } = await checkedUp('shop', undefined, { only: ['payments-cut-short'] })
-    expect(variants).toEqual(['no-fault', 'payments-failing', 'payments-cut-short'])
+    const draw: Draw = (id) => (id === 'crash-leader' ? { electedMs: 500 } : undefined)
+    const { variants } = await checkedUp('etcd', draw, { only: [LONG] })
+    expect(variants).toEqual(['no-fault', 'crash-leader', 'slow-leader', LONG])
   })
 
   it('still runs if those have told nothing', async () => {
-    const draw: Draw = (id) => (id === 'payments-failing' ? { notShown: 'it was weaker' } : undefined)
-    const { row } = await checkedUp('shop', draw, { only: ['payments-cut-short'] })
-    expect([row('payments-failing').state, row('payments-cut-short').state]).toEqual(['unknown', 'survived'])
+    const draw: Draw = (id) => (id === 'slow-leader' ? { notShown: 'it was weaker' } : undefined)
+    const { row } = await checkedUp('etcd', draw, { only: [LONG] })
+    expect([row('slow-leader').state, row(LONG).state]).toEqual(['unknown', 'survived'])
   })
 
-  it('is not sized by what only a warm system has shown', async () => {
-    const hang: Drawn = { requests: { order: { good: 0 } }, values: { 'response.p90 order': 2_500 } }
-    const limitsAfter = async (isShown: (used?: string[]) => boolean) => {
-      const draw: Draw = (id, _, __, used) => (id === 'payments-failing' && isShown(used) ? hang : undefined)
-      return (await checkedUp('shop', draw, { only: ['payments-cut-short'] })).plans.at(-1)!.expect.length
+  it('does not follow from what only a warm system has shown', async () => {
+    const runsAfter = async (isShown: (used?: string[]) => boolean) => {
+      const draw: Draw = (id, _, __, used) =>
+        id === 'crash-leader' ? { electedMs: 500 } : id === 'slow-leader' && isShown(used) ? STUCK : undefined
+      return (await checkedUp('etcd', draw, { only: ['slow-leader'] })).variants.includes(LONG)
     }
-    expect(await limitsAfter((used) => used !== undefined)).toBe(await limitsAfter(() => false))
-    expect(await limitsAfter(() => true)).toBe((await limitsAfter(() => false)) - 1)
+    const cases = [() => false, (used?: string[]) => used !== undefined, () => true]
+    expect(await Promise.all(cases.map(runsAfter))).toEqual([true, true, false])
   })
 
-  it('that they make pointless has a row only if a pattern has selected nothing else', async () => {
-    const { row, variants } = await checkedUp('shop', undefined, { only: ['payments-fallback'] })
-    expect(variants).toEqual(['no-fault', 'payments-down'])
-    expect(`${row('payments-fallback').sentence}`).toContain('would tell nothing new')
-    expect((await checkedUp('shop', undefined, { only: ['payments'] })).row('payments-fallback')).toBeUndefined()
+  it('that they make pointless runs only if a pattern has selected nothing else', async () => {
+    expect((await checkedUp('etcd', undefined, { only: [LONG] })).row(LONG).state).toBe('survived')
+    expect((await checkedUp('etcd', undefined, { only: ['slow'] })).row(LONG)).toBeUndefined()
   })
 })
 
@@ -127,7 +128,7 @@ describe('a time budget', () => {
   const budgetMs = 60_000
 
   it('keeps the likeliest experiments, and says what it left out', async () => {
-    const { result, row, runs, agendas } = await checkedUp('shop', undefined, { only, budgetMs })
+    const { result, row, runs, agendas, variants } = await checkedUp('shop', undefined, { only, budgetMs })
     expect(endMsOf(runs.at(-1)!)).toBeLessThanOrEqual(budgetMs)
     expect(agendas[0]!.leftMs).toBeLessThanOrEqual(budgetMs)
     expect(result).toMatchObject({ end: 'COMPLETED', answer: 'passed' })
@@ -135,7 +136,7 @@ describe('a time budget', () => {
     expect(result.left_out).toContain('stock-failing')
     expect(row('stock-failing').state).toBe('not-tried')
     expect(`${row('stock-failing').sentence}`).toMatch(/^Left out: the time budget/)
-    const [tried, left] = [runs.length - 1, result.left_out!.length]
+    const [tried, left] = [variants.length - 1, result.left_out!.length]
     expect(tried + left).toBe(only.length)
     expect(`${result.summary}`).toMatch(new RegExp(`survived ${tried} of ${tried} faults\\..* left out ${left} faults`))
   })
@@ -149,8 +150,9 @@ describe('a time budget', () => {
   })
 
   it('that allows no fault gives no answer', async () => {
-    const { result, variants } = await checkedUp('shop', undefined, { only, budgetMs: 1_000 })
-    expect([variants, result.answer, result.left_out!.length]).toEqual([['no-fault'], 'open', only.length])
+    const { result, runs } = await checkedUp('shop', undefined, { only, budgetMs: 1_000 })
+    expect([runs.length, result.answer, result.left_out!.length]).toEqual([1, 'open', only.length + 1])
+    expect(`${result.summary}`).toContain(`left out ${only.length} faults`)
   })
 
   it('that is raised adds only the runs that were left out', async () => {
@@ -165,16 +167,16 @@ describe('a time budget', () => {
   })
 
   it('does not count a pause between two parts of a check-up', async () => {
-    const { runs } = await checkedUp('shop', undefined, { only, stopAfter: 4 })
+    const { runs } = await checkedUp('shop', undefined, { only, stopAfter: 5 })
     const later = (iso: string) => new Date(Date.parse(iso) + 45_000).toISOString()
-    const { report } = runs[3]!
+    const { report } = runs[4]!
     const paused = {
-      ...runs[3]!,
+      ...runs[4]!,
       report: { ...report, started: later(report.started!), load_start: later(report.load_start!) },
     }
     const variantsAfter = async (stored: typeof runs) =>
       (await checkedUp('shop', undefined, { only, budgetMs, stored })).variants
-    expect(await variantsAfter(runs.with(3, paused))).toEqual(await variantsAfter(runs))
+    expect(await variantsAfter(runs.with(4, paused))).toEqual(await variantsAfter(runs))
   })
 
   it('gives single requests a share of it, and repeats them whole if it is raised', async () => {
