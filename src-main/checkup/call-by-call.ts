@@ -8,7 +8,9 @@ import { answerCommand } from '@shared/result/sections/questions'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import type { BrokenCall, EffectFinding, Effects } from '@shared/call-by-call/effects'
-import { restartedBy } from '@shared/call-by-call/settings'
+import type { Plan } from '@shared/plan/plan'
+import type { PlanCheck } from '@shared/workload/plan-check'
+import { calleeOf, restartedBy, victimOf } from '@shared/call-by-call/settings'
 import type { Report } from '@shared/run/report'
 import type { CheckupRow } from '@shared/checkup/checkup'
 import type { NotExamined, Weakness } from '@shared/checkup/weaknesses'
@@ -16,6 +18,7 @@ import { slugOf } from '@shared/descriptions/texts/words'
 import type { FindingKind as EffectKind } from '@shared/vocabulary/call-by-call'
 import type { FindingKind, RowState } from '@shared/vocabulary/checkup'
 import { SEARCH_ID } from './experiments/one-at-a-time'
+import { isWorker } from './paths'
 import { type ExperimentRuns, type OwnResult, rowWithoutFinding } from './rows'
 import type { PlanWriter } from './variants'
 
@@ -46,7 +49,8 @@ export function resultOfSearch(search: ExperimentRuns, forPeople: PlanWriter['fo
     ...rowOf(`${search.id}-${found.id}`, found, report!.run),
     plan: forPeople(findingPlan(search.text, found), search.basis.plan.seed),
   }))
-  return { rows: [...own, ...rows], weaknesses: rows.map((row, at) => weaknessOf(row, findings[at]!)), ...gaps }
+  const weaknesses = rows.map((row, at) => weaknessOf(row, findings[at]!, search.basis.plan))
+  return { rows: [...own, ...rows], weaknesses, ...gaps }
 }
 
 function withoutFinding({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {
@@ -108,13 +112,14 @@ function rowOf(id: string, found: EffectFinding, run: string): Omit<CheckupRow, 
 const restartedIn = ({ faults: [first] }: EffectFinding): string | null => restartedBy(first!)
 
 /** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
-function weaknessOf(row: CheckupRow, found: EffectFinding): Weakness {
+function weaknessOf(row: CheckupRow, found: EffectFinding, plan: Plan): Weakness {
   const { kind, faults, also, headline, condition, evidence, remedy, request, also_in: others = [] } = found
   const shortIdOf = ([first]: readonly BrokenCall[]): string => `${SYMPTOMS[kind]}:${request}:${first!.link}`
   const idOf = (some: readonly BrokenCall[]): string =>
     `${shortIdOf(some)}:${some.map((one) => placeOf(one, some[0]!.link)).join('+')}`
   const formerId = shortIdOf(faults)
   const { finding, confirmed, run } = row.findings[0]!
+  const underLoad = idsUnderLoad(found, plan)
   const doubt = found.by_repeat ? 'by-repeat' : found.certainty === 'risk' ? 'risk' : null
   return {
     ...{ id: idOf(faults), former_id: formerId, ...(also.length > 0 && { other_ids: also.map(idOf) }) },
@@ -127,9 +132,33 @@ function weaknessOf(row: CheckupRow, found: EffectFinding): Weakness {
     },
     ...{ finding, confirmed, shown_by: [{ row: row.id, finding }], run },
     ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },
+    ...(underLoad.length > 0 && { ids_under_load: underLoad }),
     ...(found.logged && { logged: found.logged }),
     retest: { kind: 'call-by-call', request, faults },
   }
+}
+
+/** A load names damage to data by the check that sees it, and by the service that was broken. */
+function idsUnderLoad({ kind, request, faults, also }: EffectFinding, plan: Plan): string[] {
+  const all = [faults, ...also].flat()
+  const services = all.map((one) => victimOf(one) ?? calleeOf(one.link))
+  const checks = (wanted: PlanCheck['kind'][]): string[] =>
+    (plan.workload.checks ?? []).flatMap((one) =>
+      wanted.includes(one.kind) && (one.each ?? request) === request ? one.name : [],
+    )
+  const atServices = (symptom: FindingKind, names: string[]): string[] =>
+    names.flatMap((name) => services.map((service) => `${symptom}:${name}@${service}`))
+  const ids: Record<EffectKind, string[]> = {
+    'done-twice': checks(['one-row', 'one-call']).map((name) => `done-twice:${name}`),
+    'half-done': atServices('half-done', checks(['finally'])),
+    lost: [
+      ...atServices('lost-writes', checks(['effect'])),
+      ...all.flatMap((one) => restartedBy(one) ?? []).map((service) => `forgets:${service}`),
+      ...services.filter((service) => isWorker(service, plan)).map((service) => `lost-jobs:${service}`),
+    ],
+    'wrong-answer': services.map((service) => `wrong-answers:${service}`),
+  }
+  return [...new Set(ids[kind])]
 }
 
 const CALL_CHARS_MAX = 40

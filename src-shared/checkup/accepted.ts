@@ -24,9 +24,9 @@ export function withAccepted(
 ): Required<Pick<Checkup, 'rows' | 'weaknesses'>> & Pick<Checkup, 'accepted'> {
   const written = entries.map(({ weakness }) => weakness)
   const isNamedBy = ({ weakness: id }: Acceptance, weakness: Weakness): boolean =>
-    id === weakness.id || weakness.other_ids?.includes(id) || id === formerIdAmong(written, weakness, weaknesses)
+    idsAmong(written, weakness, weaknesses).includes(id)
   const entryFor = (weakness: Weakness, symptom: FindingKind | null): Acceptance | undefined =>
-    entries.find((entry) => isNamedBy(entry, weakness) && covers(entry, symptom))
+    entries.find((entry) => isNamedBy(entry, weakness) && covers(entry, weakness, symptom))
   const isAccepted = (row: string, finding: FindingKind): boolean => {
     const own = weaknesses.filter(({ shown_by }) => shown_by.some((one) => one.row === row && one.finding === finding))
     return own.length > 0 && own.every((weakness) => entryFor(weakness, finding))
@@ -49,6 +49,15 @@ export function withAccepted(
   }
 }
 
+/** Returns the ids among `written` that mean a weakness. */
+export function idsAmong(written: readonly string[], weakness: Weakness, all: readonly Weakness[]): string[] {
+  const idsOf = ({ id, other_ids = [], ids_under_load = [] }: Weakness) => [id, ...other_ids, ...ids_under_load]
+  const isOnlyItsOwn = (id: string): boolean => all.every((one) => one === weakness || !idsOf(one).includes(id))
+  const { id, other_ids: others = [], ids_under_load: underLoad = [] } = weakness
+  const own = [id, ...others, ...underLoad.filter(isOnlyItsOwn), formerIdAmong(written, weakness, all)]
+  return written.filter((one) => own.includes(one))
+}
+
 /**
  * Returns the id among `written` that an earlier version gave to a weakness; null = none certainly means it. The order
  * of numbered ids can change, so they count only if all of them are there.
@@ -62,8 +71,10 @@ export function formerIdAmong(written: readonly string[], weakness: Weakness, al
 }
 
 /** An id that begins with a symptom accepts that symptom, also when its weakness has since been named by its cause. */
-function covers({ weakness: id, finding }: Acceptance, symptom: FindingKind | null): boolean {
+function covers({ weakness: id, finding }: Acceptance, found: Weakness, symptom: FindingKind | null): boolean {
   if (symptom === null) return true
+  // Such an id comes from a load, whose fault may have hit only some calls. A single request can't show that it is worse.
+  if (symptom === 'outage' && found.kind === 'fallback-gap' && id !== found.id) return true
   const worst = finding ?? FINDINGS.find((one) => id.startsWith(`${one}:`))
   return worst === undefined ? !isSevere(symptom) : FINDINGS.indexOf(symptom) >= FINDINGS.indexOf(worst)
 }

@@ -15,6 +15,8 @@ export interface Weakness {
   former_id?: string
   /** the ids that it has if another fault or experiment shows it. `accepted` may name any of them */
   other_ids?: string[]
+  /** of call by call: the ids that a load would give to its damage. `accepted` may name one that fits no other weakness */
+  ids_under_load?: string[]
   kind: WeaknessKind
   /** what is wrong, in a few words */
   title: Text

@@ -83,7 +83,7 @@ export function findLastingDamage(facts: Facts, subject: Subject): Fact[] {
       {
         kind,
         place: kind === 'no-recovery' ? called : own,
-        otherIds: [`${kind}:${link}`, `no-recovery:${calleeOf(link)}`],
+        otherIds: lasts.calls_again ? [`${kind}:${link}`, `no-recovery:${calleeOf(link)}`] : idsOfStandstill(link),
         finding: 'no-recovery',
         title: ownTitle,
         seen: [after, ...(why ? [why] : [])],
@@ -95,6 +95,12 @@ export function findLastingDamage(facts: Facts, subject: Subject): Fact[] {
     ]
   })
 }
+
+/** A load names a caller that makes no further call by who notices that, and how. */
+const idsOfStandstill = (link: string): string[] => [
+  ...['never-calls-again', 'blocked', 'stuck-worker'].map((kind) => `${kind}:${link}`),
+  `no-recovery:${calleeOf(link)}`,
+]
 
 function nameOfDamage(
   { basis }: Facts,
@@ -120,7 +126,7 @@ export function findLostConnections(facts: Facts, subject: Subject): Fact[] {
     {
       kind: isWorker(subject.caller, facts.basis.plan) ? 'stuck-worker' : 'never-calls-again',
       place: link,
-      otherIds: [`no-recovery:${calleeOf(link)}`],
+      otherIds: idsOfStandstill(link),
       finding: 'no-recovery',
       title: say.title.noReconnect(...endsOf(link)),
       seen: [flag.sentence],

@@ -211,7 +211,8 @@ export function findNeeds(facts: Facts, dependences: readonly Dependence[]): Fac
       return [
         {
           ...{ ...shared, kind: 'fallback-gap', place: own, link: own, ...(evidence && { evidence }) },
-          otherIds: isCertain && own === link ? gaps : [...gaps, ...asNeed],
+          // A load breaks all calls at once, so it may never see the request get by.
+          otherIds: [...gaps, ...asNeed],
           title: (isCertain ? title.fallbackGap : say.title.needless)(names, calleeOf(own)),
           seen: [tellOutcome(shown), ...(late ? [say.gaveUp(late.caller, roughMs(late.timeoutMs))] : []), sentence],
           advice: isCertain ? usual : message.grammar.sentences([usual, say.ifIntended(request, service)]),

@@ -1,5 +1,5 @@
 /** Makes one weakness of all parts with one cause, whether single requests or a load have shown them. */
-import { callerOf, restartedBy, victimOf } from '@shared/call-by-call/settings'
+import { calleeOf, callerOf, restartedBy, victimOf } from '@shared/call-by-call/settings'
 import type { Weakness } from '@shared/checkup/weaknesses'
 import { findingRank, type WeaknessKind } from '@shared/vocabulary/checkup'
 import { distinct } from './broken'
@@ -116,7 +116,9 @@ const isSameWrongAnswer: Relation = (part, cause) => {
   const [a, b] = [part.weakness, cause.weakness]
   if (a.kind !== 'wrong-answers' || b.kind !== a.kind || !isKnown(cause) || !shareRequest(part, cause)) return false
   if (part.clues) return isSuspect(part, cause)
-  return a.retest?.kind === 'timeouts' && b.retest?.kind === 'call-by-call' && a.link === b.link
+  // The facts blame an outer caller that hides every error, and keep the ids of the calls further in.
+  const isSameCall = b.link !== undefined && hasId(a, `wrong-answers:${calleeOf(b.link)}`)
+  return a.retest?.kind === 'timeouts' && b.retest?.kind === 'call-by-call' && isSameCall
 }
 
 /** A request that fails even if the calls to a service fail at once doesn't lack a worker while they wait. */

@@ -1,7 +1,7 @@
 /** What a check-up says about `accepted`: the lines to put there, and the entries that had no effect. */
 import { texts } from '../../languages'
 import { editDistance } from '../../yaml/nearest'
-import { formerIdAmong } from '../accepted'
+import { idsAmong } from '../accepted'
 import { type Checkup, isJudged } from '../checkup'
 import { weaknessesOf } from '../harm'
 import type { Weakness } from '../weaknesses'
@@ -29,14 +29,14 @@ export function acceptingSection(checkup: Checkup): Section | null {
 
 /** Says which entries of `accepted` had no effect. */
 export function idleEntries({ accepted = [], weaknesses = [], subject, rows }: Checkup): string[] {
-  const idsIn = (state: string): string[] => accepted.filter((one) => one.state === state).map((one) => one.weakness)
   const written = accepted.map(({ weakness }) => weakness)
-  const entryOf = (one: Weakness): string | null =>
-    written.includes(one.id) ? one.id : formerIdAmong(written, one, weaknesses)
-  const exceeded = weaknesses.filter((one) => idsIn('exceeded').some((id) => id === entryOf(one)))
+  const entriesOf = (one: Weakness): string[] => idsAmong(written, one, weaknesses)
+  const exceeded = weaknesses.filter((one) => one.accepted === undefined && entriesOf(one).length > 0)
   const isWhole = subject.only.length === 0 && rows.every((row) => isJudged(row) || row.state === 'not-exercised')
-  const open = weaknesses.filter((one) => entryOf(one) === null)
-  const unmatched = idsIn('unmatched').map((typed) => ({ typed, meant: meantBy(typed, open) }))
+  const open = weaknesses.filter((one) => entriesOf(one).length === 0)
+  const unmatched = accepted
+    .filter(({ state }) => state === 'unmatched')
+    .map(({ weakness: typed }) => ({ typed, meant: meantBy(typed, open) }))
   const absent = unmatched.flatMap(({ typed, meant }) => (meant === null ? typed : []))
   return [
     ...exceeded.map(({ id, finding }) => say.accepting.exceeded(id, page.findings[finding!])),
@@ -48,10 +48,11 @@ export function idleEntries({ accepted = [], weaknesses = [], subject, rows }: C
 /** An id that differs by more than this is probably that of another weakness. */
 const TYPOS_MAX = 2
 
-/** Returns the id of the weakness that an entry names by its experiment, by its kind alone, by a former id, or with a typo. */
+/** Returns the id of the weakness that an entry names by its experiment, by its kind alone, by an ambiguous id, or with a typo. */
 function meantBy(typed: string, weaknesses: readonly Weakness[]): string | null {
-  const isMeant = ({ id, former_id: former, kind, shown_by }: Weakness): boolean =>
+  const isMeant = ({ id, former_id: former, kind, shown_by, ids_under_load: underLoad = [] }: Weakness): boolean =>
     [kind, former].includes(typed.replace(/:\d+$/, '')) ||
+    underLoad.includes(typed) ||
     shown_by.some(({ row }) => row === typed) ||
     editDistance(typed, id) <= TYPOS_MAX
   return weaknesses.find(isMeant)?.id ?? null

@@ -15,7 +15,7 @@ import { markdownOf } from '../../../src-main/report/markdown'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { newFolder } from '../../folder'
 import { checkedUp, type Draw, type Drawn } from './drawn'
-import { type DrawnRequests, drawTimeouts } from './drawn-facts'
+import { type DrawnRequests, drawTimeouts, WRONG } from './drawn-facts'
 
 const SHOP = readFileSync(inRoot('resources/systems/shop.yaml'), 'utf8')
 const REFUSED = { good: 0, error: { error: '503', status: 503, requests: 45 } }
@@ -84,6 +84,12 @@ it('an entry that matches nothing is pointed out, and fails nothing', async () =
   const result = await shop({}, 'accepted: [{ weakness: outage:db, because: old }]', { isStrict: true })
   expect(result).toMatchObject({ answer: 'passed', accepted: [{ weakness: 'outage:db', state: 'unmatched' }] })
   expect(pageOf(result)).toContain('accepts outage:db, which this check-up did not find. Not all experiments')
+})
+
+it('an entry with another id of a weakness is pointed out if its symptom is too mild', async () => {
+  const timeouts = measured({ order: [{ link: 'gateway->orders', user: WRONG }] })
+  const entry = 'accepted: [{ weakness: "wrong-answers:orders-failing", finding: degraded, because: old }]'
+  expect(pageOf(await shop({ timeouts }, entry, { only: ['timeouts'] }))).toContain('has a worse symptom')
 })
 
 it('an entry with a typo, or with the id of an experiment, gets a suggestion and accepts nothing', async () => {

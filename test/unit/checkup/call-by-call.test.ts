@@ -53,6 +53,20 @@ it('the matrix calls no service optional whose failure damages data, although us
   expect(requests[0]).toEqual({ name: 'order', cells: Array(3).fill('damages-data') })
 })
 
+it('an entry that names damage by its check accepts the finding of the search, unless it fits two', async () => {
+  const { rows, weaknesses = [] } = (await searched(found)).result
+  const ids = ['done-twice:charged-once', 'half-done:orders-are-whole@db', 'lost-writes:ticket-is-mailed@payments']
+  const entries = [...ids, 'lost-jobs:mailer'].map((weakness) => ({
+    weakness,
+    finding: 'lost-writes' as const,
+    because: 'known',
+  }))
+  const open = (all: typeof weaknesses) => withAccepted(rows, all, entries).weaknesses.filter((one) => !one.accepted)
+  const twice = weaknesses.find(({ kind }) => kind === 'done-twice')!
+  expect(open(weaknesses)).toEqual([])
+  expect(open([...weaknesses, { ...twice, id: 'done-twice:other' }])).toHaveLength(2)
+})
+
 it('answers also come late where a caller repeats a call only after its timeout', () => {
   const link = (name: string, reset: number, silence: number, ms: number | null = 500) => ({
     link: name,

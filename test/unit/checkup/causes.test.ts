@@ -309,6 +309,13 @@ describe('a cause that two sources show', () => {
     ])
   })
 
+  it('is one wrong answer if the facts blame an outer caller for it', () => {
+    const wrong = { finding: 'wrong-answers', kind: 'wrong-answers' } as const
+    const found = { ...searched('lost-writes', 'lost-call', PAYING), ...wrong, id: 'wrong-answers:order' }
+    const outer = known('wrong-answers:orders', 'gateway->orders', { ...wrong, other_ids: ['wrong-answers:payments'] })
+    expect(diagnosed([], [outer, found])).toMatchObject([{ id: found.id }])
+  })
+
   it('joins no two findings of the search, although a check misses the writes of both', () => {
     const both = [RESTART, searched('lost-writes', 'lost-call', PAYING)]
     const weaknesses = diagnosed([violated('payments-down', 3_000)], both)

@@ -336,6 +336,15 @@ describe('a request that fails without a service', () => {
     expect([ids, needs]).toEqual([['new-dependency:home->stock'], { page: ['pay'], home: ['stock'] }])
   })
 
+  it.each<[string, 'degraded' | 'outage', DrawnRequests]>([
+    ['fallback-gap:pay-silent', 'degraded', GAP],
+    ['hard-dependency:cache', 'outage', { page: [{ ...cache, user: GOOD }, filling] }],
+  ])('is still accepted as %s, which a load has seen as %s', async (weakness, finding, requests) => {
+    const { rows, weaknesses } = await concludeFrom(requests)
+    const judged = withAccepted(rows, weaknesses, [{ weakness, finding, because: 'known' }])
+    expect(judged.weaknesses.map(({ accepted }) => accepted)).toEqual(['known'])
+  })
+
   it('is still accepted by the ids and symptoms of the experiments under load', async () => {
     const { rows, weaknesses } = await concludeFrom({ ...GAP, home: [{ ...stock, timeoutMs: null }] })
     const entries = [
