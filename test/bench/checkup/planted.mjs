@@ -47,8 +47,8 @@ const OF_PROCESSES = {
   stampede: 'cache-restarts',
   'early-ack': 'mailer-dies',
   'abrupt-worker': 'mailer-deploy',
-  'stuck-worker': 'queue-restarts',
-  'dying-worker': 'queue-restarts',
+  'stuck-worker': 'queue-down',
+  'dying-worker': 'queue-down',
 }
 const POST_OFFICE = { system: 'post-office/system.yaml', switches: 'post-office/common.mjs' }
 
