@@ -47,10 +47,13 @@ function lineOf(run: StudyRun, number: number, of: number): string {
 function inShort(run: StudyRun): string {
   const { effects, timeouts } = run.report
   if (effects) return texts.checkupCalls.ran(effects.faults_hit, effects.findings.length)
-  if (timeouts)
-    return isUsable(run.report) && timeouts.links.length > 0
-      ? progress.measured(timeouts.links.length)
-      : texts.grammar.noted(page.states.unknown, translated(timeouts.inconclusive ?? reasonOf(run.report)))
+  if (timeouts) {
+    const { links, inconclusive } = timeouts
+    if (!isUsable(run.report) || links.length === 0)
+      return texts.grammar.noted(page.states.unknown, translated(inconclusive ?? reasonOf(run.report)))
+    const measured = progress.measured(links.length)
+    return inconclusive === null ? measured : texts.grammar.noted(measured, translated(inconclusive))
+  }
   const findings = countsOf([run]).map(({ finding }) => page.findings[finding])
   if (findings.length > 0) return texts.grammar.series(findings)
   if (isClean(run)) {

@@ -10,7 +10,7 @@ import type { BadAnswerKind, FailureKind, TimeoutFlagKind, WaitKind } from '../v
 import type { SlowOutcome, TimeoutAdvice, ValuePlace } from './advice'
 
 export interface Timeouts {
-  /** those whose wait for an answer was measured, or that have none. The others are in `not_measured` */
+  /** those whose wait for an answer was measured, or that have none; with `ask: failures`, those with any figure */
   links: LinkTimeouts[]
   /** the gravest first */
   flags: TimeoutFlag[]
@@ -22,7 +22,7 @@ export interface Timeouts {
   restarted_by_policy?: string[]
   /** the range of each timeout, and a value in it */
   advice?: TimeoutAdvice
-  /** why the result shows too little to rely on; null = it doesn't */
+  /** why the result is incomplete, as after the end of its budget; null = it isn't. What it has measured holds anyway */
   inconclusive: Text | null
   /** how long callers were left waiting at most: `--longest` */
   longest_ms: number

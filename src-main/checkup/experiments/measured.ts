@@ -14,7 +14,9 @@ export function isMeasured({ inbound, plan }: Subject, seen: EarlierResults): bo
   const { timeouts, control, runs } = seen
   if (oneAtATime(plan).length === 0) return false
   if (timeouts === null) return !runs.has(TIMEOUTS_ID)
-  const isKnown = (link: string): boolean => timeouts.links.some((one) => one.link === link)
+  // A run that its budget has cut lists a link after its first reset.
+  const isKnown = (link: string): boolean =>
+    timeouts.links.some((one) => one.link === link && (timeouts.inconclusive === null || one.timeout_ms !== undefined))
   return inUse(inbound, seen).every((link) => isKnown(link) && !linkIn(control, link)?.feed)
 }
 

@@ -3,8 +3,7 @@
  * failing call, as `faultline timeouts` does, and one breaks each call in turn, as `faultline calls` does.
  */
 import { texts } from '@shared/languages'
-import { isAbout, message } from '@shared/languages/message'
-import type { Text } from '@shared/languages/text'
+import { message } from '@shared/languages/message'
 import type { Retest } from '@shared/checkup/weaknesses'
 import { ownWaitMs } from '@shared/descriptions/sections/promises'
 import { has } from '@shared/plan/capabilities'
@@ -119,13 +118,9 @@ export function linksRetriedWhenLate({ links }: Pick<Timeouts, 'links'>): string
   return links.filter(({ calls }) => calls.some(isRetried)).map(({ link }) => link)
 }
 
-/** Returns why a measurement lacks its last questions; null = it had time for all. */
-export const whyUnfinished = ({ inconclusive, not_measured: gaps }: Timeouts): Text | null =>
-  inconclusive ?? gaps.find(({ sentence }) => isAbout(sentence, 'timeouts.notMeasured.overBudget'))?.sentence ?? null
-
 /** Whether the system may go on working after its answer: it has queues or polls, or not all its calls are known. */
 const hasLateWork = (timeouts: Timeouts): boolean =>
-  whyUnfinished(timeouts) !== null ||
+  timeouts.inconclusive !== null ||
   timeouts.links.some(({ calls }) =>
     calls.some(({ is_late, request, no_wait }) => is_late || no_wait || request === null),
   ) ||

@@ -4,27 +4,27 @@ import type { Text } from '@shared/languages/text'
 import { reasonOf } from '@shared/result/outcome'
 import { isUsable } from '@shared/run/evidence'
 import type { RowState } from '@shared/vocabulary/checkup'
-import { whyUnfinished } from '../experiments/one-at-a-time'
 import { type ExperimentRuns, type OwnResult, rowWithoutFinding } from '../rows'
 import type { PlanWriter } from '../variants'
 import { resultOfFacts } from './result'
 
 type TimeoutsResult = OwnResult & Pick<ReturnType<typeof resultOfFacts>, 'matrix' | 'needs'>
 
-/** Returns a row for each weakness, or else one for the run. */
+/** Returns a row for each weakness. The run has a row of its own if it shows none, or if it is incomplete. */
 export function resultOfTimeouts(measuring: ExperimentRuns, forPeople: PlanWriter['forPeople']): TimeoutsResult {
   const report = measuring.runs[0]?.report
   const found = report?.timeouts && isUsable(report) ? resultOfFacts(report, measuring.basis) : null
-  const own = found?.rows.length ? found.rows : [rowWithoutFinding(measuring, ...stateOf(measuring), forPeople)]
-  return { weaknesses: [], notExamined: [], blindSpots: [], ...found, rows: own }
+  const { rows = [] } = found ?? {}
+  const isTold = rows.length > 0 && report!.timeouts!.inconclusive === null
+  const own = isTold ? [] : [rowWithoutFinding(measuring, ...stateOf(measuring), forPeople)]
+  return { weaknesses: [], notExamined: [], blindSpots: [], ...found, rows: [...rows, ...own] }
 }
 
 function stateOf({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {
   if (run === undefined) return skipped ? [skipped.state, skipped.why] : ['waiting', '']
   const { report } = run
   if (!isUsable(report) || !report.timeouts) return ['unknown', reasonOf(report)]
-  const { links, requests, uses = [] } = report.timeouts
-  const unfinished = whyUnfinished(report.timeouts)
+  const { links, requests, uses = [], inconclusive: unfinished } = report.timeouts
   if (links.length === 0) return ['not-exercised', unfinished ?? reasonOf(report)]
   const measured = message.checkupCalls.measured(links.length, requests.length)
   if (unfinished !== null) return ['unverified', message.grammar.sentences([measured, unfinished])]

@@ -47,8 +47,6 @@ export function judgeTimeouts(
   // Only the budget lets a run complete before its measurement has.
   const isOverBudget = !isComplete && end === 'COMPLETED'
   const early = isComplete ? null : isOverBudget ? say.overBudget(section.budgetMs) : say.endedEarly
-  // The most telling questions come first, and each fact holds without the others.
-  const isEnough = isBrief && isOverBudget && links.length > 0
   const [first, last] = [rounds[0], rounds.at(-1)]
   return {
     links,
@@ -64,7 +62,7 @@ export function judgeTimeouts(
     ...(isBrief && { uses: measureUses(survey, wanted) }),
     ...(section.slow === null && isComplete && { advice: adviseOn(measured, plan) }),
     inconclusive:
-      wanted.length === 0 ? say.noLinks : links.length === 0 && !isOverBudget ? say.nothing : isEnough ? null : early,
+      wanted.length === 0 ? say.noLinks : links.length === 0 && !isOverBudget ? say.nothing : early,
     longest_ms: section.longestMs,
     longest_wait_ms: Math.max(0, ...waitsMs),
     took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,

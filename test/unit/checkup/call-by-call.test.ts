@@ -179,10 +179,18 @@ describe('a search with findings', () => {
 it('timeouts that have run out of time are not survived, and the search then waits as long as ever', async () => {
   const gap = { sentence: message.timeouts.notMeasured.overBudget(12_000) }
   const calls = [{ link: 'orders->payments', user: GOOD, timeoutMs: 100 }]
-  const timeouts = drawTimeouts({ order: calls }, { not_measured: [gap] })
+  const timeouts = drawTimeouts({ order: calls }, { not_measured: [gap], inconclusive: gap.sentence })
   const draw = (id: string) => (id === 'timeouts' ? { more: { timeouts } } : {})
   const { row, allPlans } = await checkedUp('shop', draw, { only: ['call-by-call'] })
   expect([row('timeouts').state, allPlans[1]!.callByCall!.settleMs]).toEqual(['unverified', 3_000])
+})
+
+it('timeouts that have run out of time say so beside the weaknesses that they have shown', async () => {
+  const inconclusive = message.timeouts.notMeasured.overBudget(12_000)
+  const timeouts = drawTimeouts({ order: [{ link: 'orders->payments', timeoutMs: null }] }, { inconclusive })
+  const { row, result } = await checkedUp('shop', () => ({ more: { timeouts } }), { only: ['timeouts'] })
+  expect(result.weaknesses!.map(({ id }) => id)).toContain('long-wait:orders->payments')
+  expect(row('timeouts').state).toBe('unverified')
 })
 
 it('a search that has left the system broken is not judged', async () => {

@@ -124,9 +124,9 @@ it('has no wait for a connection that a pool may have decided, until that was as
 })
 
 describe('a measurement that ends early', () => {
-  function judgeUnfinished(end: RunEnd) {
+  function judgeUnfinished(end: RunEnd, record = 'timeouts/mistakes') {
     const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
-    const store = openStore(unpackRecord('timeouts/mistakes', folder))
+    const store = openStore(unpackRecord(record, folder))
     onTestFinished(() => {
       store.close()
       rmSync(folder, { recursive: true })
@@ -143,6 +143,12 @@ describe('a measurement that ends early', () => {
       /^INCONCLUSIVE: Found 8 flags on \d links so far\. The budget of .+ was used up/,
     )
     expect(String(adviceFor(model))).toMatch(/^Fix the flags.*--set timeouts\.budget=/)
+  })
+
+  it('is inconclusive with `ask: failures` too, and keeps its facts', () => {
+    const { verdict, timeouts } = judgeUnfinished('COMPLETED', 'timeouts/failures').report
+    expect([verdict, String(timeouts!.inconclusive)]).toEqual(['INCONCLUSIVE', expect.stringMatching(/^The budget/)])
+    expect(timeouts!.uses).not.toEqual([])
   })
 
   it('does not blame the budget if it was stopped', () => {
