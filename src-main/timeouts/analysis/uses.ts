@@ -76,13 +76,18 @@ function hasMetFault({ sending, root, round }: AnsweredOfLink): boolean {
 
 /**
  * Returns a further call for each harm that only the failure of the whole link has shown: an exit, or damage that lasts.
- * The request that causes it may not be the one with which the link's calls were measured.
+ * The request that causes it may not be the one with which the link's calls were measured. A call without a wait, such
+ * as a delivery, has no reactions of its own, so the exit of its caller is added here too.
  */
 export function damageOnLink(survey: Survey, link: string, measured: readonly CallTimeouts[]): CallTimeouts[] {
   const known = measured.flatMap(({ after }) => Object.values(after))
   const harms = (['exited', 'lasts'] as const).filter((harm) => !known.some((reaction) => reaction[harm]))
-  const reactions = survey.askedOfLinks
-    .filter((trace) => trace.sending.question!.target.link === link && hasMetFault(trace))
+  const fatal = survey.asked.filter(
+    ({ sending: { question, isBrief }, hits, exits, isVoid }) =>
+      isBrief && question!.target.noWait && hits.length > 0 && exits.length > 0 && !isVoid,
+  )
+  const reactions = [...fatal, ...survey.askedOfLinks.filter(hasMetFault)]
+    .filter((trace) => trace.sending.question!.target.link === link)
     .map((trace) => {
       const uncounted: Reaction = { attempts: null, pauses_ms: [], total: null, repeated_on: [], fallbacks: [] }
       const effects = readEffects(trace, survey.requests.get(trace.sending.request!)!.answer)

@@ -19,6 +19,7 @@ import { findFlags } from '../../../src-main/timeouts/analysis/flags'
 import { nestCalls } from '../../../src-main/timeouts/analysis/nesting'
 import type { Survey } from '../../../src-main/timeouts/analysis/survey'
 import { traceRound } from '../../../src-main/timeouts/analysis/traces'
+import { damageOnLink } from '../../../src-main/timeouts/analysis/uses'
 import { unpackRecord } from '../../records/records'
 import { after, link, measured, nested, noneWithin } from '../report/timeouts'
 
@@ -121,6 +122,17 @@ it('has no wait for a connection that a pool may have decided, until that was as
     return measureCall(surveyOf({}, traces), target as never).waits.connect?.seen
   }
   expect([connectWith(false), connectWith(true)]).toEqual([undefined, 'went-on'])
+})
+
+it('a brief measurement has the exit of a consumer whose delivery was reset', () => {
+  const target = { link: 'worker->broker', call: 'deliver jobs', request: 'order', noWait: 'pushed', usualMs: 1 }
+  function damageWith(isBrief: boolean) {
+    const sending = { request: 'order', isBrief, question: { kind: 'reset', target } }
+    const trace = { sending, root: null, hits: [{}], exits: [{ service: 'worker', atMs: 20 }] }
+    return damageOnLink({ ...surveyOf({ order: [] }, [trace]), askedOfLinks: [] }, target.link, [])
+  }
+  expect(damageWith(true)).toMatchObject([{ request: 'order', after: { reset: { exited: ['worker'] } } }])
+  expect(damageWith(false)).toEqual([])
 })
 
 describe('a measurement that ends early', () => {
