@@ -24,6 +24,8 @@ export const SEARCH_ID = 'call-by-call'
 
 /** How long a caller is left waiting. It outlasts the timeouts that teams choose, and no default of a library. */
 const LONGEST_MS = 8_000
+/** If a description promises longer waits, the budget grows by so many times the difference. */
+const LONG_WAITS = 4
 /** Each run asks its most telling questions first. `faultline timeouts` and `faultline calls` do the rest. */
 const BUDGETS_MS = {
   timeouts: { base: 30_000, each: 9_000, max: 300_000 },
@@ -56,8 +58,10 @@ const WITHOUT_LOAD = {
 } as const satisfies Partial<Experiment>
 
 export function timeoutsRun({ links, requests }: Scope = {}): Experiment {
-  const lengthMs = (basis: Basis): number =>
-    budgetMsOf(BUDGETS_MS.timeouts, (links ?? linkNames(basis.plan.cluster)).length, basis)
+  const lengthMs = (basis: Basis): number => {
+    const moreMs = LONG_WAITS * (longestMsOf(basis) - LONGEST_MS)
+    return budgetMsOf(BUDGETS_MS.timeouts, (links ?? linkNames(basis.plan.cluster)).length, basis, moreMs)
+  }
   return {
     ...WITHOUT_LOAD,
     id: TIMEOUTS_ID,
@@ -69,7 +73,7 @@ export function timeoutsRun({ links, requests }: Scope = {}): Experiment {
         requests: requests ?? requestNames(basis),
         ...(links && { links }),
         ask: 'failures',
-        longest: formatDuration(Math.max(LONGEST_MS, (ownWaitMs(basis.description) ?? 0) + 2 * MARGIN_MS)),
+        longest: formatDuration(longestMsOf(basis)),
         budget: formatDuration(lengthMs(basis)),
       }),
   }
@@ -126,8 +130,11 @@ const hasLateWork = (timeouts: Timeouts): boolean =>
   ) ||
   timeouts.requests.some(({ calls }) => calls.some(({ is_awaited }) => !is_awaited))
 
-function budgetMsOf({ base, each, max }: typeof BUDGETS_MS.search, count: number, basis: Basis): number {
-  const usualMs = basis.isStrict ? STRICT_BUDGET_MS : Math.min(max, base + each * count)
+const longestMsOf = ({ description }: Basis): number =>
+  Math.max(LONGEST_MS, (ownWaitMs(description) ?? 0) + 2 * MARGIN_MS)
+
+function budgetMsOf({ base, each, max }: typeof BUDGETS_MS.search, count: number, basis: Basis, moreMs = 0): number {
+  const usualMs = moreMs + (basis.isStrict ? STRICT_BUDGET_MS : Math.min(max, base + each * count))
   return Math.min(usualMs, wholeSeconds(BUDGET_SHARE * (basis.budgetMs ?? Infinity)))
 }
 

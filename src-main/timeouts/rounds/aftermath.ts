@@ -9,7 +9,7 @@ import type { HeldRequest } from '../../load/named/sender'
 import { userOutcome } from '../analysis/reactions'
 import type { Trace, TracedCall } from '../analysis/traces'
 import { AT_ONCE_MS } from '../analysis/waits'
-import { type Bench, BY_ITSELF_MS, type Recovery, type Watch } from './bench'
+import { type Bench, BY_ITSELF_MS, RECONNECTS_WITHIN_MS, type Recovery, type Watch } from './bench'
 import type { LiveRound } from './live-round'
 
 /** A system gets at least this long to recover by itself, however quick a restart is. */
@@ -48,7 +48,7 @@ export class Aftermath {
       if (this.isKnown(last, targets)) return KNOWN_MS
       const symptom = link && this.symptomOf(last, link)
       if (!symptom || symptom === 'at-once' || this.examined.has(`${link} ${symptom}`)) return reconnectMs ?? shortMs
-      return symptom === 'waits' ? bench.section.longestMs : BY_ITSELF_MS
+      return symptom === 'waits' ? this.longWatchMs(targets) : (reconnectMs ?? BY_ITSELF_MS)
     }
     // If the failure of a call fails its request, a good answer without that call comes from a cache.
     const isAnswerEnough =
@@ -66,6 +66,11 @@ export class Aftermath {
     // The end of the budget may have cut the watch short.
     if (!lasting.works && !bench.isOver) sending.lasts = this.damageIn(lasting, link)
     return recovery
+  }
+
+  /** Returns the time after which damage counts as lasting. A client of a broker gets the time to connect again. */
+  private longWatchMs(targets: readonly Target[]): number {
+    return Math.max(this.bench.section.longestMs, targets.some(({ isMessage }) => isMessage) ? RECONNECTS_WITHIN_MS : 0)
   }
 
   /** Whether a request fails in a way that has lasted before, after a failure of one of these calls or on the way to it. */
@@ -119,7 +124,7 @@ export class Aftermath {
       bench.keep(round)
     }
     const watch = await bench.untilWorking(name!, {
-      patience: () => bench.section.longestMs,
+      patience: () => this.longWatchMs([target]),
       again: this.repeatable(request),
     })
     if (watch.works) return watch.watchedMs > BY_ITSELF_MS_MIN ? watch : null

@@ -18,7 +18,7 @@ import {
   wentOnAfterMs,
 } from '../analysis/waits'
 import type { Aftermath } from './aftermath'
-import type { Bench } from './bench'
+import { type Bench, RECONNECTS_WITHIN_MS } from './bench'
 import { BLOCKED_AFTER_MS, type Launched, Launcher, needsControl, type Pending } from './launcher'
 import type { LiveRound } from './live-round'
 
@@ -30,8 +30,6 @@ const UNDATED_MAX = 4
 const BLUR_MS_MAX = 50
 /** The calls of a connection that is closed end within this time. */
 const TOGETHER_WITHIN_MS = 2
-/** Several clients of RabbitMQ connect again after 5 s. */
-const RECONNECTS_WITHIN_MS = 12_000
 /** Of 8 s, this share still outlasts the common timeout of 5 s, which would otherwise look like none. */
 const ALONE_SHARE = 0.75
 
@@ -70,8 +68,10 @@ export class Asking {
   /** Only one question gets a long round of its own, and further ones wait less long. None waits beyond the budget. */
   private shortened(chosen: readonly Pending[]): Pending[] {
     const { bench } = this
-    const isShort = chosen[0]?.isAlone && this.hasWaitedAlone
-    const mostMs = Math.min(bench.leftMs, isShort ? ALONE_SHARE * bench.section.longestMs : Infinity)
+    const shortMs = ALONE_SHARE * bench.section.longestMs
+    // A timeout that keeps the promise must not look like none.
+    const isShort = chosen[0]?.isAlone && this.hasWaitedAlone && shortMs > (bench.section.promisedMs ?? 0)
+    const mostMs = Math.min(bench.leftMs, isShort ? shortMs : Infinity)
     return chosen.map((one) => ({ ...one, patienceMs: Math.min(one.patienceMs, mostMs) }))
   }
 

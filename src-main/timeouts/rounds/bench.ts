@@ -31,6 +31,8 @@ const LATE_CALLS_MS = 250
 const ANSWER_WITHIN_MS = 15_000
 /** A system gets this long to recover by itself. Then the callers are restarted, and it gets the longer time. */
 export const [BY_ITSELF_MS, AFTER_RESTART_MS] = [3_000, 15_000]
+/** Several clients of RabbitMQ connect again after 5 s. */
+export const RECONNECTS_WITHIN_MS = 12_000
 const [AGAIN_AFTER_MS, AGAIN_AFTER_MS_MAX] = [50, 500]
 
 export interface BenchListener {

@@ -9,7 +9,7 @@ import { withAccepted } from '@shared/checkup/accepted'
 import type { Checkup } from '@shared/checkup/checkup'
 import { verdictOf } from '@shared/checkup/document/weaknesses'
 import { blindSpotsField } from '@shared/run/blind-spots'
-import { linksRetriedWhenLate } from '../../../src-main/checkup/experiments/one-at-a-time'
+import { linksRetriedWhenLate, timeoutsRun } from '../../../src-main/checkup/experiments/one-at-a-time'
 import { openQuestions } from '../../../src-main/judge/blind-spots/open-questions'
 import { QUESTION, withQuestion } from '../../questions'
 import { judgeRecord } from '../../records/judged'
@@ -191,6 +191,13 @@ it('timeouts that have run out of time say so beside the weaknesses that they ha
   const { row, result } = await checkedUp('shop', () => ({ more: { timeouts } }), { only: ['timeouts'] })
   expect(result.weaknesses!.map(({ id }) => id)).toContain('long-wait:orders->payments')
   expect(row('timeouts').state).toBe('unverified')
+})
+
+it('a long promised wait gets the budget for several such waits', () => {
+  const budgetMsWith = (waitsMs: number): number =>
+    timeoutsRun({ links: ['web->db'] }).lengthMs({ description: { promises: { waitsMs, stated: ['waits'] } } } as never)
+  expect(budgetMsWith(2_000)).toBe(39_000)
+  expect(budgetMsWith(30_000)).toBeGreaterThan(4 * 30_000)
 })
 
 it('a search that has left the system broken is not judged', async () => {
