@@ -12,7 +12,7 @@ import { OF_LOAD } from '@shared/plan/sections/one-at-a-time'
 import { NO_FINDING } from '@shared/plan/templates/call-by-call'
 import { NO_FLAG } from '@shared/plan/templates/timeouts'
 import { linkNames } from '@shared/plan/topology/services'
-import { type CallTimeouts, type Timeouts, wholeWaitMs } from '@shared/timeouts/timeouts'
+import { type CallTimeouts, figuresOf, type NestedCall, type Timeouts, wholeWaitMs } from '@shared/timeouts/timeouts'
 import { requestsSent } from '@shared/workload/workload'
 import { addItem, applyEdits, removeValue, setValue } from '@shared/yaml/edit'
 import { formatDuration } from '@shared/yaml/units'
@@ -36,7 +36,7 @@ const STRICT_BUDGET_MS = 600_000
 /** Of a check-up's own budget, each run gets this share at most. */
 const BUDGET_SHARE = 0.4
 
-/** How long the search waits for an effect where users wait for all calls. */
+/** How long the search waits for an effect in a system that does all its work at once. */
 const SHORT_SETTLE_MS = 1_000
 
 /** Which calls a run asks about; absent = all. */
@@ -91,7 +91,7 @@ const SEARCH: Experiment = {
     return planWith(basis, texts.callReport.title, NO_FINDING, 'callByCall', {
       requests: requestNames(basis),
       ...(late.length > 0 && { late }),
-      ...(basis.timeouts && !hasLateWork(basis.timeouts) && { settle: formatDuration(SHORT_SETTLE_MS) }),
+      ...(basis.timeouts && isPrompt(basis.timeouts, basis) && { settle: formatDuration(SHORT_SETTLE_MS) }),
       budget: { time: formatDuration(SEARCH.lengthMs(basis)) },
     })
   },
@@ -122,13 +122,21 @@ export function linksRetriedWhenLate({ links }: Pick<Timeouts, 'links'>): string
   return links.filter(({ calls }) => calls.some(isRetried)).map(({ link }) => link)
 }
 
-/** Whether the system may go on working after its answer: it has queues or polls, or not all its calls are known. */
-const hasLateWork = (timeouts: Timeouts): boolean =>
-  timeouts.inconclusive !== null ||
-  timeouts.links.some(({ calls }) =>
-    calls.some(({ is_late, request, no_wait }) => is_late || no_wait || request === null),
-  ) ||
-  timeouts.requests.some(({ calls }) => calls.some(({ is_awaited }) => !is_awaited))
+/**
+ * Whether all work is over just after the answer. That is not so with a worker, a queue or a poll, or if a call for which
+ * nobody waits comes later, or may be repeated.
+ */
+function isPrompt(timeouts: Timeouts, basis: Basis): boolean {
+  const isOverAtOnce = (row: NestedCall): boolean =>
+    row.is_awaited ||
+    (!row.no_wait && row.at_ms < SHORT_SETTLE_MS / 4 && figuresOf(timeouts, row)?.after.reset?.attempts === 1)
+  const callsOf = (request: string) => timeouts.requests.find(({ name }) => name === request)?.calls
+  return (
+    !basis.plan.cluster.services.some(({ isWorker }) => isWorker) &&
+    timeouts.links.every(({ calls }) => calls.every(({ request, no_wait }) => request !== null && !no_wait)) &&
+    requestNames(basis).every((request) => callsOf(request)?.every(isOverAtOnce))
+  )
+}
 
 const longestMsOf = ({ description }: Basis): number =>
   Math.max(LONGEST_MS, (ownWaitMs(description) ?? 0) + 2 * MARGIN_MS)

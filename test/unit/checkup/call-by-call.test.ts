@@ -8,12 +8,13 @@ import { compareCheckups } from '@shared/checkup/document/changes'
 import { withAccepted } from '@shared/checkup/accepted'
 import type { Checkup } from '@shared/checkup/checkup'
 import { verdictOf } from '@shared/checkup/document/weaknesses'
+import { descriptionFor } from '@shared/descriptions/in-plan'
 import { blindSpotsField } from '@shared/run/blind-spots'
-import { linksRetriedWhenLate, timeoutsRun } from '../../../src-main/checkup/experiments/one-at-a-time'
+import { linksRetriedWhenLate, oneAtATime, timeoutsRun } from '../../../src-main/checkup/experiments/one-at-a-time'
 import { openQuestions } from '../../../src-main/judge/blind-spots/open-questions'
 import { QUESTION, withQuestion } from '../../questions'
 import { judgeRecord } from '../../records/judged'
-import { checkedUp } from './drawn'
+import { checkedUp, examined } from './drawn'
 import { drawTimeouts, GOOD } from './drawn-facts'
 
 const { model } = judgeRecord('call-by-call/ticket-shop')
@@ -81,23 +82,21 @@ it('answers also come late where a caller repeats a call only after its timeout'
   expect(linksRetriedWhenLate({ links } as never)).toEqual(['a->late'])
 })
 
-it('the search waits less for effects if users wait for all calls', async () => {
-  const settleMsWith = async (is_awaited: boolean) => {
-    const requests = [{ name: 'order', to: 'orders', calls: [{ link: 'orders->payments', depth: 0, is_awaited }] }]
-    const timeouts = {
-      links: [],
-      flags: [],
-      not_measured: [],
-      uses: [],
-      inconclusive: null,
-      requests,
-      took_ms: 1,
-      longest_wait_ms: 1,
-    }
-    const draw = (id: string) => (id === 'timeouts' ? { more: { timeouts } as never } : {})
-    return (await checkedUp('ticket-shop', draw, { only: ['call-by-call'] })).allPlans[1]!.callByCall!.settleMs
+it('the search waits less for effects if all work is over just after the answer', async () => {
+  const settleMsWith = async (is_awaited: boolean, at_ms: number, attempts: number) => {
+    const call = { link: 'orders->payments', call: 'POST /charges' }
+    const requests = ['order', 'view', 'browse'].map((name) => ({
+      ...{ name, to: 'gateway' },
+      calls: name === 'order' ? [{ ...call, depth: 0, is_awaited, at_ms }] : [],
+    }))
+    const figures = { ...call, request: 'order', waits: { answer: { ms: 500 } }, after: { reset: { attempts } } }
+    const links = [{ link: call.link, protocol: 'http', calls: [figures] }]
+    const basis = { ...(await examined('shop')), faultMs: 3_000, control: null, timeouts: { links, requests } }
+    const description = descriptionFor(basis.plan, basis.systems)
+    return parse(oneAtATime(basis.plan)[1]!.planText!({ ...basis, description } as never)).callByCall.settle
   }
-  expect([await settleMsWith(true), await settleMsWith(false)]).toEqual([1_000, 3_000])
+  expect([await settleMsWith(true, 900, 3), await settleMsWith(false, 30, 1)]).toEqual(['1s', '1s'])
+  expect([await settleMsWith(false, 900, 1), await settleMsWith(false, 30, 2)]).toEqual([undefined, undefined])
 })
 
 it('a finding after a restart is a weakness of the service', async () => {
