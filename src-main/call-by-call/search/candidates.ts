@@ -46,7 +46,9 @@ export function candidatesOf(trials: readonly Trial[], choosing: Choosing): Faul
   if (!orSimilar || trials[0]?.state !== 'not_hit') return [given]
   const isSimilar = ({ link, fault }: FaultOnCall): boolean =>
     fault === given[0]!.fault && callerOf(link) === callerOf(given[0]!.link)
-  const similar = singles.filter(([one]) => isSimilar(one!) && faultsKey([{ ...given[0]!, ...one! }]) !== faultsKey(given))
+  const similar = singles.filter(
+    ([one]) => isSimilar(one!) && faultsKey([{ ...given[0]!, ...one! }]) !== faultsKey(given),
+  )
   return [given, ...similar.map(([one]) => [{ ...given[0]!, ...one! }])]
 }
 
@@ -91,9 +93,13 @@ function faultsOn(made: readonly SeenCall[], among: readonly SeenCall[], choosin
 
 /** Many callers repeat a call only after their timeout. Its first attempt has acted all the same. */
 function lateAnswers(singles: readonly FaultOnCall[], { section, footprint }: Choosing): FaultOnCall[] {
-  const writes = new Set(footprint.calls.filter((call) => call.isChanging || footprint.writes.includes(call)).map(callKey))
+  const writes = new Set(
+    footprint.calls.filter((call) => call.isChanging || footprint.writes.includes(call)).map(callKey),
+  )
   return singles
-    .filter((one) => one.fault === 'lost-answer' && !one.as && section.late.includes(one.link) && writes.has(callKey(one)))
+    .filter(
+      (one) => one.fault === 'lost-answer' && !one.as && section.late.includes(one.link) && writes.has(callKey(one)),
+    )
     .map((one) => ({ ...one, as: 'silence' }))
 }
 
@@ -106,7 +112,11 @@ const firstWorkFor = (delivery: SeenCall, { writes }: Footprint): SeenCall | und
  */
 function restartsOf({ request, footprint, cluster }: Choosing): FaultOnCall[] {
   if (footprint.views.length === 0) return []
-  const keeping = footprint.writes.filter((call) => callsApplication(call) || isLeftWaiting(call, footprint.calls))
+  // The restart begins with the user's answer. It would only lose a later call, as a fault on that call does.
+  const isConfirmed = ({ atMs, tookMs }: SeenCall): boolean => atMs + tookMs <= footprint.example.answer.tookMs
+  const keeping = footprint.writes.filter(
+    (call) => (callsApplication(call) && isConfirmed(call)) || isLeftWaiting(call, footprint.calls),
+  )
   const calls = [{ link: userLink(request.to!), call: request.name }, ...keeping]
   return [...Map.groupBy(calls, ({ link }) => calleeOf(link))].flatMap(([service, [first]]) =>
     canKill(cluster, service) ? { link: first!.link, call: first!.call, nth: 1, fault: 'restart-callee' } : [],

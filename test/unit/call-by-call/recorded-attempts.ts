@@ -104,7 +104,14 @@ export class Run {
 
   /** @param section values of `callByCall` */
   judged(section: object = {}, unreadLinks: string[] = []) {
-    const callByCall = { requests: [...this.usual.keys()], faults: null, orSimilar: false, as: 'reset', ...section }
+    const callByCall = {
+      requests: [...this.usual.keys()],
+      faults: null,
+      orSimilar: false,
+      as: 'reset',
+      late: [],
+      ...section,
+    }
     const plan = { callByCall, workload: { requests: this.requests }, cluster: { services: [] } } as unknown as Plan
     const effects = judgeEffects(
       plan,

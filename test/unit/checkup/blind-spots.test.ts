@@ -3,8 +3,10 @@ import { expect, it } from 'vitest'
 import { describeCheckup } from '@shared/checkup/document/checkup'
 import { verdictOf } from '@shared/checkup/document/weaknesses'
 import type { BlindSpot } from '@shared/run/blind-spots'
+import { blindSpotsIn } from '../../../src-main/checkup/blind-spots'
 import { renderCheckupJunit } from '../../../src-main/report/junit'
 import { markdownOf } from '../../../src-main/report/markdown'
+import { model } from '../report/model'
 import { checkedUp } from './drawn'
 
 const DROPPED: BlindSpot = {
@@ -53,4 +55,18 @@ it('the page has each of many blind spots once', async () => {
   expect(verdictOf(result)).toMatchObject({ sentence: expect.stringContaining('Unchecked 3. 2 more are listed') })
   expect(markdownOf(describeCheckup(result)).match(/Unchecked \d/g)).toHaveLength(5)
   expect(renderCheckupJunit(result)).toContain('<skipped message="Not everything was judged. Unchecked 1.')
+})
+
+it('a request that was seen not to use a link has lost no write on it', () => {
+  const requests = [
+    { name: 'order', calls: [{ link: 'orders->payments' }] },
+    { name: 'rate', calls: [{ link: 'orders->stock' }] },
+  ]
+  const namesLeft = (names: string[], link = DROPPED.link) =>
+    blindSpotsIn([{ report: { ...model.report, blind_spots: [{ ...DROPPED, names, link }] } }] as never, {
+      description: null,
+      timeouts: { requests } as never,
+    }).map((spot) => spot.names)
+  expect([namesLeft(['order', 'rate']), namesLeft(['rate'])]).toEqual([[['order']], []])
+  expect(namesLeft(['rate'], 'relay->queue')).toEqual([['rate']])
 })
