@@ -6,7 +6,7 @@
 /** These need no server beyond Toxiproxy, etcd and Compose's command line, and no container engine. */
 export const TESTS_OF_FEATURES = {
   'a run and its reports': ['integration/engine/run.test.ts', 'integration/engine/report.test.ts'],
-  'your own services': ['integration/engine/tutorial.test.ts', 'integration/engine/named-requests.test.ts'],
+  'your own services': ['integration/engine/tutorial.alone.test.ts', 'integration/engine/named-requests.test.ts'],
   'compose projects': ['integration/engine/resolved-project.test.ts', 'integration/engine/round-trip.test.ts'],
   recording: ['integration/engine/record.test.ts'],
   'third parties': ['integration/engine/third-parties.test.ts'],

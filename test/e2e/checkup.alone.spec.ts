@@ -7,6 +7,8 @@ import { expectToFit } from './layout'
 import { entry, openBuiltIn } from './screens'
 
 const RUNS_MS = 180_000
+/** The measured timeout decides how slow, and so the rest of the name. */
+const SLOW_PAYMENTS = /^\s*payments answers (\d.* later|just before)/
 
 test('a check-up finds that users of a shop without a timeout hang, and the next shows that a timeout helps', async ({
   lab,
@@ -22,8 +24,10 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByLabel('Settings').fill('payTimeout=0s')
   await page.getByLabel('Settings').blur()
   await page.getByRole('button', { name: 'Select none' }).click()
-  await page.getByLabel('payments doesn’t answer').check()
-  await expect(page.getByText('2 experiments')).toBeVisible()
+  await expect(page.getByLabel('Each call fails in several ways')).toBeChecked()
+  await page.getByLabel(SLOW_PAYMENTS).check()
+  await page.getByLabel('have a long outage').check()
+  await expect(page.getByText('4 experiments')).toBeVisible()
   await page.getByLabel('Time budget').fill('soon')
   await page.getByLabel('Time budget').blur()
   await expect(page.getByRole('alert')).toContainText('not a valid time budget')
@@ -35,29 +39,34 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
 
   await page.getByRole('button', { name: 'Start check-up' }).click()
   await page.locator('[data-id="experiments"] summary').click()
-  const row = page.getByRole('row', { name: /^payments doesn’t answer/ })
+  const row = page.getByRole('row', { name: SLOW_PAYMENTS })
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
   await expect(page.getByRole('button', { name: 'Continue' })).toBeInViewport()
   await shoot(page, 'checkup-stopped')
   await page.getByRole('button', { name: 'Continue' }).click()
-  await expect(page.getByRole('row', { name: /No fault/ })).toContainText('Works', { timeout: RUNS_MS })
 
-  // The budget has ended it. It continues without one.
-  await expect(row).toContainText(/Not tried.*time budget/)
+  // The budget ends it after its first run. It continues without one.
+  await expect(row).toContainText(/Not tried.*time budget/, { timeout: RUNS_MS })
   await page.getByRole('button', { name: 'Continue' }).click()
   await expect(row).toContainText('Waiting')
   await entry(page, 'Live').click() // it shows the check-up, which stays in view when it ends
-  // The waiting orders can also crowd out other requests, which is a second weakness.
   const weakness = page.locator('[id^="weakness-"]', { hasText: 'long-wait:orders->payments' })
-  await expect(weakness).toContainText('not confirmed', { timeout: RUNS_MS })
-  await expect(page.locator('.verdict')).toContainText(/[12] WEAKNESS.*not complete/, { timeout: RUNS_MS })
+  await expect(weakness).toContainText(/orders doesn’t time out on payments.*order failed.*General advice/, {
+    timeout: RUNS_MS,
+  })
+  // The waiting orders also crowd out other requests. Only a load shows that, so it needs a second run.
+  const crowding = page.locator('[id^="weakness-"]', { hasText: 'crowds-out:payments' })
+  await expect(crowding).toContainText('not confirmed', { timeout: RUNS_MS })
+  await expect(crowding).not.toContainText('not confirmed', { timeout: RUNS_MS })
+  await expect(page.locator('.verdict')).toContainText(/\d WEAKNESSES.*not complete/)
   await shoot(page, 'checkup-in-progress')
-  // The remaining run takes a minute, and only shows how long users would wait.
+  // The long outage remains.
   await page.getByRole('button', { name: 'Stop', exact: true }).click()
   await expect(page.getByRole('button', { name: 'New check-up' })).toBeVisible({ timeout: RUNS_MS })
-  await expect(weakness).toContainText(/orders waits too long for payments.*General advice/)
+  await expect(weakness).not.toContainText('not confirmed')
   await expect(page.locator('[data-table="matrix"]').getByRole('row', { name: /^order/ })).toContainText('hangs')
-  await expect(row).toContainText(/2 of [23].*order.* hung for/, { timeout: 1_000 })
+  await expect(page.getByRole('row', { name: /^No fault/ })).toContainText('Works')
+  await expect(row).toContainText(/2 of [23].*view/, { timeout: 1_000 })
   await expectAccessible(page)
   await expectToFit(lab, 'checkup-result')
 
@@ -87,8 +96,8 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await shoot(saved, 'checkup-file')
   await saved.close()
   await page.getByRole('button', { name: 'Open plan' }).click()
-  await page.getByRole('menuitem', { name: 'payments doesn’t answer' }).click()
-  await expect(page.getByText('payments-silent').first()).toBeVisible()
+  await page.getByRole('menuitem', { name: SLOW_PAYMENTS }).click()
+  await expect(page.getByText('payments-just-in-time').first()).toBeVisible()
 
   await openBuiltIn(page, 'Shop')
   const last = page.getByRole('region', { name: 'Weaknesses' })
@@ -103,9 +112,9 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByLabel('Settings').fill('payTimeout=500ms')
   await page.getByLabel('Settings').blur()
   await page.getByRole('button', { name: 'Select none' }).click()
-  await page.getByLabel('payments doesn’t answer').check()
+  await page.getByLabel(SLOW_PAYMENTS).check()
   await page.getByRole('button', { name: 'Start check-up' }).click()
-  await expect(row).toContainText('Within limits', { timeout: RUNS_MS })
+  await expect(row).toContainText(/Survived|Within limits/, { timeout: RUNS_MS })
   await page
     .getByRole('button', { name: /^Check-up of Shop/ })
     .nth(1)
@@ -113,7 +122,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('main').getByRole('button', { name: 'Compare' }).click()
   await expect(page.getByText('0 experiments got worse, 1 got better')).toBeVisible()
   await expect(page.getByRole('row', { name: /long-wait:orders->payments/ })).toContainText('Gone')
-  await expect(row).toContainText(/better.*(Outage|Degraded).*Within limits/i)
+  await expect(row).toContainText(/better.*(Outage|Degraded).*(Survived|Within limits)/i)
   await expectAccessible(page)
   await expectToFit(lab, 'checkup-changes')
 

@@ -66,7 +66,9 @@ async function checkUp(cli) {
 
 function costsOf(rows, samples, data) {
   const startOf = (run) => Date.parse(JSON.parse(readFileSync(join(data, 'runs', run, 'report.json'), 'utf8')).started)
-  const runs = rows.flatMap(({ id, runs: own }) => own.map((run) => ({ id, atMs: startOf(run) })))
+  // A run without a load has a row for each of its weaknesses.
+  const ids = new Map(rows.flatMap(({ id, experiment = id, runs: own }) => own.map((run) => [run, experiment])))
+  const runs = [...ids].map(([run, id]) => ({ id, atMs: startOf(run) }))
   runs.sort((a, b) => a.atMs - b.atMs)
   const last = samples.at(-1)
   const sampleAt = (atMs) => samples.find((one) => one.atMs >= atMs) ?? last

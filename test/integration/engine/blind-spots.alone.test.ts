@@ -78,7 +78,7 @@ it('a run that holds says first that a check has failed which its plan does not 
 it('a check-up neither says that the system has survived, nor that the queue is optional', async () => {
   const { code, text, json } = await resultOf('checkup.json', 'checkup', shop(), '--only', 'queue-down')
   expect(text).toMatch(new RegExp(`INCONCLUSIVE${SAID_FIRST}${DROPPED}`))
-  expect([code, json.rows[1].state]).toEqual([98, 'unverified'])
+  expect([code, json.rows.at(-1)]).toMatchObject([98, { id: 'queue-down', state: 'unverified' }])
   expect(json.matrix).toMatchObject({ services: ['queue', 'stats'], requests: [{ cells: ['unverified', 'not-seen'] }] })
 })
 
