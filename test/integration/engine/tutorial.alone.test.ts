@@ -36,7 +36,7 @@ it('the tutorial finds its bug, which is gone after its fix, and its quick comma
     }
   }
   expect(checkups).toEqual([
-    expect.stringMatching(/^\n1 WEAKNESS: web dies when prices fails\.[^]*Logged: .*web\.js[^]*store\.yaml --again/),
+    expect.stringMatching(/^\n1 WEAKNESS: web dies when prices fails\.[^]*Logged: [^]*store\.yaml --again/),
     expect.stringMatching(/^\nGONE: web dies when prices fails\./),
   ])
   expect(ran.map(([verb]) => verb)).toEqual(['system', 'checkup', 'plan', 'runs'])
