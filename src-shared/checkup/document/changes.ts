@@ -1,7 +1,7 @@
 /** Two check-ups side by side. Only confirmed findings count as a change. */
 import { texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Checkup, type CheckupRow, isJudged } from '../checkup'
+import { type Checkup, type CheckupRow, hasNoLoad, isJudged } from '../checkup'
 import { examinationOf } from '../history/examination'
 import { matchesOf, presenceOf } from '../history/presence'
 import type { Weakness } from '../weaknesses'
@@ -42,22 +42,22 @@ export function compareCheckups(before: Checkup, after: Checkup): CheckupChanges
   const ids = new Set([...before.rows, ...after.rows].map(({ id }) => id))
   const sideOf = (row?: CheckupRow): Side | null =>
     row ? { state: row.state, finding: row.finding, confirmed: row.confirmed } : null
+  const pairs = before.weaknesses && after.weaknesses && pairsOf(before, after)
   const rows = [...ids].map((id) => {
     const [a, b] = [rowIn(before, id), rowIn(after, id)]
-    return { id, before: sideOf(a), after: sideOf(b), change: changeOf(a, b) }
+    return { id, before: sideOf(a), after: sideOf(b), change: a && b ? changeOf(a, b) : changeOfLone((a ?? b)!, pairs) }
   })
   return {
     checkups: [before.checkup, after.checkup],
     rows: worseFirst(rows),
-    ...(before.weaknesses &&
-      after.weaknesses && {
-        weaknesses: pairsOf(before, after).map(({ id, before: a, after: b, change }) => ({
-          id,
-          before: symptomIn(a),
-          after: symptomIn(b),
-          change,
-        })),
-      }),
+    ...(pairs && {
+      weaknesses: pairs.map(({ id, before: a, after: b, change }) => ({
+        id,
+        before: symptomIn(a),
+        after: symptomIn(b),
+        change,
+      })),
+    }),
   }
 }
 
@@ -104,9 +104,16 @@ const symptomIn = (one?: Weakness): Symptom | null =>
 
 const rowIn = ({ rows }: Checkup, id: string): CheckupRow | undefined => rows.find((row) => row.id === id)
 
+/** Judges a row that only one side has. Without a load, a row stands for one weakness, and comes and goes with it. */
+function changeOfLone(row: CheckupRow, pairs: readonly Pair[] = []): Change {
+  const isShown = (one?: Weakness): boolean => one?.shown_by.some((shown) => shown.row === row.id) ?? false
+  const own = hasNoLoad(row) ? pairs.find(({ before, after }) => isShown(before) || isShown(after)) : undefined
+  return own?.change ?? 'unclear'
+}
+
 /** The worst finding that only one side has decides. */
-function changeOf(before?: CheckupRow, after?: CheckupRow): Change {
-  if (!before || !after || !isJudged(before) || !isJudged(after)) return 'unclear'
+function changeOf(before: CheckupRow, after: CheckupRow): Change {
+  if (!isJudged(before) || !isJudged(after)) return 'unclear'
   for (const kind of FINDINGS) {
     const [a, b] = [before, after].map(({ findings }) => findings.find(({ finding }) => finding === kind))
     if ((a === undefined) === (b === undefined)) continue

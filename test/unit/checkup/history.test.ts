@@ -138,6 +138,14 @@ describe('a weakness that a later check-up lacks', () => {
     expect(changes(checkupWith([]))).toEqual(['better', 'better', 'better'])
     expect(changes(checkupWith([], { coverage: NOTHING }))).toEqual(['better', 'unclear', 'unclear'])
   })
+
+  it('takes its row along in a comparison, if single requests have shown it', () => {
+    const [weak, fixed] = [checkupWith([WAIT], { showing: { experiment: 'timeouts' } }), checkupWith([])]
+    const changeOfRow = (before: Checkup, after: Checkup) =>
+      compareCheckups(before, after).rows.find(({ id }) => id === WAIT.shown_by[0]!.row)!.change
+    expect([changeOfRow(weak, fixed), changeOfRow(fixed, weak)]).toEqual(['better', 'worse'])
+    expect(changeOfRow(weak, checkupWith([], { coverage: NOTHING }))).toBe('unclear')
+  })
 })
 
 describe('the list', () => {
