@@ -79,7 +79,7 @@ it('a study is one line, lists its runs by its id, and is deleted only by its id
   )
   expect(await sandbox.call('runs', 'checkup-0', '--delete')).toMatchObject({
     code: 0,
-    stderr: expect.stringContaining('check-up checkup has lost 1 of its 4 runs'),
+    stderr: expect.stringContaining('check-up checkup has lost 1 of its 5 runs'),
   })
   expect(await sandbox.call('runs', 'repeat-0', '--delete')).toMatchObject({ code: 2 })
   expect(await sandbox.call('runs', '--delete', '--older-than', '1d', '--search', 'comparison-1')).toMatchObject({

@@ -47,14 +47,14 @@ it('a filter deletes the runs of a study that it finds', async () => {
 it('a run of a check-up is deleted with a warning', async () => {
   expect(await deleted(['checkup-0'])).toMatchObject({
     json: { deleted: 'checkup-0' },
-    warnings: expect.stringContaining('check-up checkup has lost 1 of its 4 runs'),
-    left: { checkup: 3 },
+    warnings: expect.stringContaining('check-up checkup has lost 1 of its 5 runs'),
+    left: { checkup: 4 },
   })
 })
 
 it('a study is deleted by its id, unless its results are to be kept', async () => {
   const kept = await deleted(['checkup'], { 'keep-results': true })
-  expect(kept).toMatchObject({ json: { deleted: 'checkup' }, warnings: '', left: { checkup: 4 } })
+  expect(kept).toMatchObject({ json: { deleted: 'checkup' }, warnings: '', left: { checkup: 5 } })
   expect(kept.json).not.toHaveProperty('deleted_studies')
   const { json, left } = await deleted(['checkup'])
   expect(json).toMatchObject({ deleted: 'checkup', deleted_studies: ['checkup'] })

@@ -21,7 +21,7 @@ interface Drawn {
  * Stores, from the oldest to the newest:
  * - `repeat`: two runs on Faultline's own nodes
  * - `comparison`: two timeouts with six and three runs, on an older version of these nodes
- * - `checkup`: four runs on the shop, which is stuck after payments was down
+ * - `checkup`: five runs on the shop, which is stuck after payments was down
  *
  * The runs of a study are `ID-0`, `ID-1` and so on. They start a minute apart.
  */

@@ -50,7 +50,7 @@ it('names the runs of a study by what differs, and drops the tag that repeats th
   expect(namesIn('repeat')).toEqual(['seed 1', 'seed 2'])
   expect(namesIn('comparison')).toContain('readTimeout 500ms, seed 3')
   expect(namesIn('checkup')).toContain('stock doesn’t answer')
-  expect(new Set(namesIn('checkup')).size).toBe(4)
+  expect(new Set(namesIn('checkup')).size).toBe(5)
   expect(runsOfStudy(entry('checkup')).flatMap(({ tags }) => tags)).toEqual([])
 })
 
