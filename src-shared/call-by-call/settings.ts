@@ -58,6 +58,8 @@ export interface CallByCall {
   requests: string[]
   /** null = the search chooses them. Otherwise only these are tried, together, and `requests` has one name */
   faults: FaultOnCall[] | null
+  /** each of these is tried alone, after `faults` */
+  also?: FaultOnCall[]
   /** whether the first of `faults` is tried on the other calls of its caller, if its own call is no longer made */
   orSimilar: boolean
   /** for the faults that the search chooses */

@@ -43,6 +43,7 @@ const OTHER_KEYS: Record<string, Text> = {
   callByCall: message.attempts.help.section,
   'callByCall.requests': message.attempts.help.requests,
   'callByCall.faults': message.attempts.help.faults,
+  'callByCall.also': message.attempts.help.also,
   'callByCall.budget': message.attempts.help.budget,
   timeouts: message.timeouts.help.section,
   'timeouts.requests': message.timeouts.help.requests,

@@ -81,6 +81,7 @@ title: Call by call
 callByCall:
   requests: [a]
   faults: [{ link: a->b, call: COMMIT, fault: lost-answer }]
+  also: [{ link: a->b, call: COMMIT, fault: lost-call }]
   late: [a->b]
   budget: {}
 ---

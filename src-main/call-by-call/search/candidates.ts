@@ -39,17 +39,20 @@ export interface Choosing {
 
 /** Returns all sets of faults that the trials so far call for, tried or not. Single faults come before pairs. */
 export function candidatesOf(trials: readonly Trial[], choosing: Choosing): FaultOnCall[][] {
-  const { faults: given, orSimilar } = choosing.section
+  const { faults: given, also = [], orSimilar } = choosing.section
   const singles = faultsOn(choosing.footprint.calls, choosing.footprint.calls, choosing).map((fault) => [fault])
   const others = [...lateAnswers(singles.flat(), choosing), ...restartsOf(choosing)].map((fault) => [fault])
   if (given === null) return [...singles, ...others, ...pairsOf(trials, choosing)]
-  if (!orSimilar || trials[0]?.state !== 'not_hit') return [given]
+  // The given faults come first, so their trial is the first.
+  const further = trials.length > 0 ? also.map((fault) => [fault]) : []
+  if (!orSimilar || trials[0]?.state !== 'not_hit') return [given, ...further]
   const isSimilar = ({ link, fault }: FaultOnCall): boolean =>
     fault === given[0]!.fault && callerOf(link) === callerOf(given[0]!.link)
   const similar = singles.filter(
     ([one]) => isSimilar(one!) && faultsKey([{ ...given[0]!, ...one! }]) !== faultsKey(given),
   )
-  return [given, ...similar.map(([one]) => [{ ...given[0]!, ...one! }])]
+  const all = [given, ...further, ...similar.map(([one]) => [{ ...given[0]!, ...one! }])]
+  return [...new Map(all.map((faults) => [faultsKey(faults), faults])).values()]
 }
 
 /**

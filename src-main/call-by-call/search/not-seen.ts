@@ -161,7 +161,7 @@ function ofRequest({ name, learning, footprint, trials }: RequestSurvey, plan: P
     return state === 'failed_cleanly' && answer && answer.outcome !== 'ok' && isMisleading(answer) ? answer : []
   })
   const [given, ...similar] = plan.callByCall!.faults ? trials : []
-  const gone = similar.length > 0 ? given!.faults[0] : undefined
+  const gone = similar.length > 0 && given!.state === 'not_hit' ? given!.faults[0] : undefined
   return [
     ...(footprint.calls.length === 0 && trials.length === 0 ? [say.noCalls(name)] : []),
     ...(gone ? [say.gone(briefName(gone.call), callerOf(gone.link), similar.length)] : []),

@@ -52,33 +52,43 @@ export function withCallByCall(plan: Plan, root: PlanMap): Plan {
 
 function readSection(root: PlanMap, system: System): CallByCall {
   const { source } = root
-  const map = root.map(SECTION, { known: ['requests', 'faults', 'late', ...Object.keys(fields), 'budget'] })
+  const map = root.map(SECTION, { known: ['requests', 'faults', 'also', 'late', ...Object.keys(fields), 'budget'] })
   const known = checkOneAtATime(root, SECTION, system)
   const requests = readRequests(map, known)
-  const faults = map.has('faults') ? readFaults(map, known) : null
+  const faults = map.has('faults') ? readFaults(map, 'faults', known) : null
+  const also = map.has('also') ? readFaults(map, 'also', known) : null
+  if (also && !faults) source.error(map.at('also'), say.alsoAlone, null, map.keyNode('also'))
   if (faults && known && requests.length !== 1 && !source.isBroken(map.at('requests')))
     source.error(map.at('faults'), say.oneRequest, `requests: [${requests[0] ?? ''}]`, map.keyNode('faults'))
   const links = known && linkNames(known.cluster)
   const late = readNames(map, 'late', links, (link) => say.unknownLink(link, links!))
-  return { requests, faults, late, ...map.values(fields), budget: map.group('budget', budgetFields) }
+  return {
+    requests,
+    faults,
+    ...(also && { also }),
+    late,
+    ...map.values(fields),
+    budget: map.group('budget', budgetFields),
+  }
 }
 
-function readFaults(section: PlanMap, system: System | null): FaultOnCall[] {
+function readFaults(section: PlanMap, key: 'faults' | 'also', system: System | null): FaultOnCall[] {
   const { source } = section
-  const path = section.at('faults')
+  const path = section.at(key)
+  const areTogether = key === 'faults'
   const faults: FaultOnCall[] = []
-  for (const map of section.maps('faults', [...Object.keys(faultFields), 'as'])) {
+  for (const map of section.maps(key, [...Object.keys(faultFields), 'as'])) {
     const values = map.values(faultFields)
     const as = map.readOptional('as', lossField)
     if (!values) continue
     const { link, call, nth, fault } = values
     if (as && !isLoss(fault)) source.error(map.at('as'), say.noLoss)
-    if (faults.some((other) => other.link === link && other.call === call && other.nth === nth))
+    if (areTogether && faults.some((other) => other.link === link && other.call === call && other.nth === nth))
       source.error(map.path, say.sameCall(call))
     if (system) checkLink(map, values, system)
     faults.push({ ...values, ...(as && { as }) })
   }
-  if (faults.length > FAULTS_MAX) source.error(path, say.tooManyFaults(FAULTS_MAX))
+  if (areTogether && faults.length > FAULTS_MAX) source.error(path, say.tooManyFaults(FAULTS_MAX))
   if (faults.length === 0 && !source.isBroken(path)) source.error(path, say.noFault)
   return faults
 }

@@ -249,6 +249,15 @@ describe('what the description declares as intended', () => {
   })
 })
 
+it('given faults hold only when each of those under `also` has been tried too', () => {
+  const [first, other] = [user, order].map(({ link, call }) => ({ link, call, nth: 1, fault: 'lost-call' }))
+  const section = { faults: [first], also: [other], orSimilar: true }
+  const run = shop().tries(sent(500, [lostCall(user)]), usual)
+  expect(run.judged(section).whyInconclusive).toBe('the run ended with 1 fault left to try')
+  run.tries(sent(500, [user, lostCall(order)]), usual)
+  expect(run.judged(section)).toMatchObject({ inconclusive: null, findings: [] })
+})
+
 describe('a given fault whose call is not made', () => {
   const gone = { link: 'app->db', call: 'INSERT INTO seats', nth: 1, fault: 'lost-call' } as const
   const missed = { ...usual, faults: [{ ...gone, isHit: false }] }
