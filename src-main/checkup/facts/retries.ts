@@ -3,8 +3,10 @@ import { message } from '@shared/languages/message'
 import { traitsOf } from '@shared/protocols/protocols'
 import { endsOf } from '@shared/run/figures/impact'
 import { RETRY_AFTER_MS } from '@shared/timeouts/settings'
+import type { WeaknessKind } from '@shared/vocabulary/checkup'
 import { flagOf, isUnpaused, type Subject } from '../../timeouts/analysis/flags'
-import { TOLERANCE } from '../../timeouts/analysis/waits'
+import { isLonger, TOLERANCE } from '../../timeouts/analysis/waits'
+import { promisesOf } from '../base-plan'
 import { type Fact, type Facts, faultClause, type KindOfReaction, reactionsOf, requestsOf } from './fact'
 
 const { title } = message.weaknesses
@@ -62,7 +64,7 @@ export function findStorms(facts: Facts, subject: Subject): Fact[] {
     {
       kind: isOfConnections ? 'reconnect-storm' : 'retry-storm',
       place,
-      otherIds: [`retry-storm:${link}`, `reconnect-storm:${link}`, `retry-after-ignored:${link}`, `long-wait:${link}`],
+      otherIds: kindsUnderLoad(facts, subject).map((kind) => `${kind}:${link}`),
       finding: 'degraded',
       title: (isOfConnections ? title.reconnectStorm : title.retryStorm)(...endsOf(place)),
       seen: [...(isCounted ? [] : [counted]), ...flags.map(({ sentence }) => sentence)],
@@ -74,10 +76,28 @@ export function findStorms(facts: Facts, subject: Subject): Fact[] {
   ]
 }
 
+/** A load gives a storm the name of its symptom. One that it lacks would let an accepted wait accept a new storm. */
+function kindsUnderLoad({ basis }: Facts, subject: Subject): WeaknessKind[] {
+  const isTooLong = (ms?: number | null): boolean => isLonger(ms ?? 0, promisesOf(basis.description).waitsMs)
+  const isWaitOfRetries =
+    !isTooLong(subject.call.waits.answer?.ms) &&
+    reactionsOf(subject).some(
+      ({ kind, attempts, user }) => kind !== 'throttled' && (attempts ?? 1) > 1 && isTooLong(user?.after_ms),
+    )
+  return [
+    ...(['retry-storm', 'reconnect-storm'] as const),
+    ...(earlyPausesOf(subject).length > 0 ? (['retry-after-ignored'] as const) : []),
+    ...(isWaitOfRetries ? (['long-wait'] as const) : []),
+  ]
+}
+
+const earlyPausesOf = ({ call }: Subject): number[] =>
+  call.after.throttled?.pauses_ms.filter((ms) => ms < RETRY_AFTER_MS * (1 - 2 * TOLERANCE)) ?? []
+
 /** A throttled call is repeated before its `Retry-After` has passed. A few retries with a backoff do little harm. */
 export function findEarlyRetries(facts: Facts, subject: Subject): Fact[] {
   const { link, after } = subject.call
-  const early = after.throttled?.pauses_ms.filter((ms) => ms < RETRY_AFTER_MS * (1 - 2 * TOLERANCE)) ?? []
+  const early = earlyPausesOf(subject)
   // The same loop makes the storm, and has to change for that anyway.
   if (early.length === 0 || stormOf(subject)) return []
   return [

@@ -31,7 +31,7 @@ function idsFor({ metric, op, link }: Symptom, one: Case): string[] {
   const above = (name: string): string[] => linksTowards(endsOf(name)[0], basis.plan)
   const used = (links: string[]): string[] => links.filter((name) => usesLink(op, name, basis))
   const isStalled = broken.faults.some(({ keys }) => keys.fault === 'stalled-answer')
-  const kinds = [...(isStalled ? ['head-only-timeout'] : []), 'unprotected-fallback', 'long-wait']
+  const kinds = [...(isStalled ? ['head-only-timeout'] : []), 'unprotected-fallback', 'long-wait', 'retry-storm']
   const waits = used([...broken.away, ...broken.away.flatMap(above)]).flatMap((name) =>
     kinds.map((kind) => `${kind}:${name}`),
   )
@@ -39,7 +39,7 @@ function idsFor({ metric, op, link }: Symptom, one: Case): string[] {
     case 'abandoned_calls':
       return [`inner-timeout:${link}`, ...kinds.map((kind) => `${kind}:${link}`)]
     case 'early_retries':
-      return [`retry-after-ignored:${link}`]
+      return [`retry-after-ignored:${link}`, `retry-storm:${link}`]
     case 'calls':
       return broken.suspects.includes(link!)
         ? [...[link!, ...above(link!)].map((name) => `retry-storm:${name}`), `retry-after-ignored:${link}`]

@@ -154,6 +154,13 @@ describe('retries', () => {
     expect((await concludeFrom(single(call))).ids).toEqual(ids)
   })
 
+  it('lets an accepted wait accept a storm only if the retries are what users wait for', async () => {
+    const idsOf = async (call: Partial<DrawnCall>) => (await concludeFrom(single(call))).first.other_ids
+    expect(await idsOf({ after: { error: unpaused(6) } })).toEqual(['reconnect-storm:web->pay'])
+    expect(await idsOf({ timeoutMs: 5_000, after: { error: endless } })).not.toContain('long-wait:web->pay')
+    expect(await idsOf({ after: { error: endless } })).toContain('long-wait:web->pay')
+  })
+
   const layered = (attempts: number): DrawnRequests => {
     const after = { error: { ...paused(attempts), total: attempts * attempts, repeated_on: ['web->api'] } }
     const inner = ['api->pay', 'api->stock'].map((link) => ({ link, after }))
