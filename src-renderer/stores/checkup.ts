@@ -39,6 +39,8 @@ export const checkup = createStore('checkup', () => {
   })
   /** ids of the experiments that are switched off */
   const skipped = ref<string[]>([])
+  /** while the form lists the whole battery: the ids of the experiments that it lists by default */
+  const usual = shallowRef<string[] | null>(null)
   const { value: previewed, failure: problem, load } = loadable('checkup:preview')
   const progress = shallowRef<CheckupProgress | null>(null)
   /** of the check-up in progress, or a stored one; null = the form is shown */
@@ -54,18 +56,30 @@ export const checkup = createStore('checkup', () => {
     only: [],
   })
 
-  const foresee = (): Promise<void> => load(subject())
+  const foresee = (): Promise<void> => load({ ...subject(), only: usual.value ? ['*'] : [] })
+
+  const listedIds = (): string[] => preview.value?.experiments.map(({ id }) => id) ?? []
+
+  /** Adds the experiments that a check-up runs only if they are named, and leaves them switched off. */
+  async function listAll(): Promise<void> {
+    const ids = listedIds()
+    usual.value = ids
+    await foresee()
+    if (usual.value === ids) skipped.value = [...skipped.value, ...listedIds().filter((id) => !ids.includes(id))]
+  }
 
   function choose(chosen: string): void {
     system.value = chosen
     settings.value = ''
     budget.value = ''
     skipped.value = []
+    usual.value = null
   }
 
   async function start(): Promise<void> {
-    const ids = preview.value?.experiments.map(({ id }) => id) ?? []
-    const only = skipped.value.length === 0 ? [] : ids.filter((id) => !skipped.value.includes(id))
+    const ids = listedIds().filter((id) => !skipped.value.includes(id))
+    const byDefault = usual.value ?? listedIds()
+    const only = ids.length === byDefault.length && ids.every((id) => byDefault.includes(id)) ? [] : ids
     const chosen = { ...subject(), only, budgetMs: budgetMs.value ?? undefined }
     await begin(JSON.stringify(chosen), chosen.system.split('/').at(-1)!, () => call('checkup:start', chosen))
   }
@@ -140,7 +154,22 @@ export const checkup = createStore('checkup', () => {
   }
 
   return {
-    ...{ system, settings, budget, budgetMs, skipped, preview, problem, progress, shown, stored, isMeasuring },
-    ...{ subject, foresee, choose, prepare, start, startFor, again, resume, lastOf, open, list, save, watchProgress },
+    ...{ system, settings, budget, budgetMs, skipped, usual, preview, problem, progress, shown, stored, isMeasuring },
+    ...{
+      subject,
+      foresee,
+      listAll,
+      choose,
+      prepare,
+      start,
+      startFor,
+      again,
+      resume,
+      lastOf,
+      open,
+      list,
+      save,
+      watchProgress,
+    },
   }
 })

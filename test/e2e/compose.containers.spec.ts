@@ -71,8 +71,10 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await page.getByRole('button', { name: /^Stop/ }).first().click()
   await button('Systems').click()
   await button('Check-up').click()
-  await expect(page.getByRole('checkbox', { name: 'pay answers 503', exact: true })).toBeChecked()
+  await expect(page.getByLabel('Each call fails in several ways')).toBeChecked()
   await shoot(page, 'compose-checkup')
+  await button('Show all').click()
+  await expect(page.getByRole('checkbox', { name: 'pay answers 503', exact: true })).not.toBeChecked()
 
   await button('Systems').click()
   await button('New plan').click()

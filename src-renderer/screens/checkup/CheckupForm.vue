@@ -99,6 +99,9 @@ function toggle(id: string): void {
     <PanelBox v-if="checkup.preview && !areLinksUnknown" :title="say.experiments">
       <template #aside>
         <span class="soft" role="status">{{ say.about(chosen, time) }}</span>
+        <button v-if="!checkup.usual" type="button" class="action quiet" @click="checkup.listAll">
+          {{ say.listAll }}
+        </button>
         <button type="button" class="action quiet" @click="toggleAll">
           {{ checkup.skipped.length > 0 ? say.selectAll : say.selectNone }}
         </button>

@@ -308,6 +308,7 @@ export const checkups = {
     intro: 'Tries what usually goes wrong, and names the weaknesses of your system.',
     settings: 'Settings',
     experiments: 'Experiments',
+    listAll: 'Show all',
     selectAll: 'Select all',
     selectNone: 'Select none',
     start: 'Start check-up',

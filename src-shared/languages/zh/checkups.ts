@@ -265,6 +265,7 @@ export const checkups: typeof en.checkups = {
     intro: '逐一尝试常见故障，指出系统的弱点。',
     settings: '设置',
     experiments: '实验',
+    listAll: '显示全部',
     selectAll: '全选',
     selectNone: '全不选',
     start: '开始体检',
