@@ -118,6 +118,7 @@ function weaknessOf(row: CheckupRow, found: EffectFinding, plan: Plan): Weakness
   const idOf = (some: readonly BrokenCall[]): string =>
     `${shortIdOf(some)}:${some.map((one) => placeOf(one, some[0]!.link)).join('+')}`
   const formerId = shortIdOf(faults)
+  const singles = also.filter((some) => some.length === 1).flat()
   const { finding, confirmed, run } = row.findings[0]!
   const underLoad = idsUnderLoad(found, plan)
   const doubt = found.by_repeat ? 'by-repeat' : found.certainty === 'risk' ? 'risk' : null
@@ -134,7 +135,7 @@ function weaknessOf(row: CheckupRow, found: EffectFinding, plan: Plan): Weakness
     ...{ requests: [request, ...others], [restartedIn(found) === null ? 'link' : 'service']: row.target! },
     ...(underLoad.length > 0 && { ids_under_load: underLoad }),
     ...(found.logged && { logged: found.logged }),
-    retest: { kind: 'call-by-call', request, faults },
+    retest: { kind: 'call-by-call', request, faults, ...(singles.length > 0 && { also: singles }) },
   }
 }
 

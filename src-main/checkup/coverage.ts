@@ -5,9 +5,10 @@ import { isAbout } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
 import { has } from '@shared/plan/capabilities'
 import { isUsable } from '@shared/run/evidence'
-import { type CallTimeouts, figuresOf, type Timeouts } from '@shared/timeouts/timeouts'
+import { type CallTimeouts, figuresOf, type Timeouts, type Wait } from '@shared/timeouts/timeouts'
 import { BAD_ANSWER_KINDS, FAILURE_KINDS } from '@shared/vocabulary/timeouts'
 import { requestsSent } from '@shared/workload/workload'
+import { isLonger } from '../timeouts/analysis/waits'
 import { batteryOf } from './battery'
 import type { Basis } from './experiments/experiment'
 import type { StoredVariant } from './variants'
@@ -49,19 +50,24 @@ function callsIn(timeouts: Timeouts): CoveredCall[] {
     calls.map((one): CoveredCall => {
       const { link, call, is_fallback } = one
       const own = timeouts.links.flatMap((it) => it.calls).find((it) => it.link === link && it.call === call)
-      const questions = questionsTo(own ?? figuresOf(timeouts, one))
-      return { request: name, link, call, ...(is_fallback && { is_fallback }), questions }
+      const asked = askedOf(own ?? figuresOf(timeouts, one), timeouts)
+      return { request: name, link, call, ...(is_fallback && { is_fallback }), ...asked }
     }),
   )
   const inBackground = timeouts.links
     .flatMap(({ calls }) => calls.filter(({ request }) => request === null))
-    .map((one): CoveredCall => ({ request: null, link: one.link, call: one.call, questions: questionsTo(one) }))
+    .map((one): CoveredCall => ({ request: null, link: one.link, call: one.call, ...askedOf(one, timeouts) }))
   return [...new Map([...ofRequests, ...inBackground].map((one) => [JSON.stringify(one), one])).values()]
 }
 
-function questionsTo(call: CallTimeouts | undefined): Question[] {
-  if (call === undefined) return []
-  const { after, after_bad_answer: bad, waits, no_wait } = call
+function askedOf(call: CallTimeouts | undefined, timeouts: Timeouts): Pick<CoveredCall, 'questions' | 'cut_short'> {
+  if (call === undefined) return { questions: [] }
+  const isCut = (wait?: Wait): boolean => wait?.ms === null && isLonger(timeouts.longest_ms, wait.watched_ms)
+  const cut = (['silence', 'stall'] as const).filter((one) => isCut(call.waits[one === 'silence' ? 'answer' : one]))
+  return { questions: questionsTo(call), ...(cut.length > 0 && { cut_short: cut }) }
+}
+
+function questionsTo({ after, after_bad_answer: bad, waits, no_wait }: CallTimeouts): Question[] {
   return [
     ...FAILURE_KINDS.filter((kind) => after[kind] ?? (kind === 'silence' && (waits.answer ?? no_wait))),
     ...BAD_ANSWER_KINDS.filter((kind) => bad?.[kind]),

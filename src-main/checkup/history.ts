@@ -6,7 +6,7 @@ import type { KnownWeakness, WeaknessList } from '@shared/checkup/history/histor
 import { changesBy, type Tracked, trackWeaknesses } from '@shared/checkup/history/list'
 import { missingPart } from '@shared/checkup/history/presence'
 import { conclusionOfRecheck } from '@shared/checkup/history/recheck'
-import { linksIn } from '@shared/checkup/history/retest'
+import { linksIn, retestsOf } from '@shared/checkup/history/retest'
 import type { Retest } from '@shared/checkup/weaknesses'
 import { isFileReference } from '@shared/descriptions/in-plan'
 import type { Acceptance } from '@shared/descriptions/sections/accepted'
@@ -116,7 +116,9 @@ export function asRecheck(examined: Examined, chosen: readonly Tracked[]): Exami
         }
   const again: CheckupSubject['again'] = chosen
     .filter(({ stored, source }) => missingPart(stored, source, now) === null)
-    .map(({ known }) => ({ weakness: known.id, retest: remaining(known.weakness.retest) }))
+    .flatMap(({ stored, source }) =>
+      retestsOf(stored, source).map((one) => ({ weakness: stored.id, retest: remaining(one) })),
+    )
   return { ...examined, subject: { ...examined.subject, again }, asked: chosen.map(({ known }) => known.id) }
 }
 

@@ -48,6 +48,8 @@ export interface Weakness {
   logged?: LoggedError
   /** absent if it shows only after other faults, and in the results of earlier versions */
   retest?: Retest
+  /** for the other kinds of run that have shown it with a cause of their own. A fix can hold for one kind only */
+  other_retests?: Retest[]
   /** the id of the experiment that puts a load through the same fault; absent = a load has shown it, or none would */
   under_load?: string
   /** why the description accepts it; absent = it doesn't */
@@ -57,7 +59,7 @@ export interface Weakness {
 /** What has to run to see whether a weakness is still there. */
 export type Retest =
   | { kind: 'timeouts'; links: string[]; requests: string[] }
-  | { kind: 'call-by-call'; request: string; faults: BrokenCall[] }
+  | { kind: 'call-by-call'; request: string; faults: BrokenCall[]; also?: BrokenCall[] }
   | { kind: 'load'; experiment: string }
 
 /** An entry, and what became of it. exceeded: the weakness has a worse symptom. unmatched: it was not found. */

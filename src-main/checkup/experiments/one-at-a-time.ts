@@ -99,14 +99,19 @@ const SEARCH: Experiment = {
 
 /** Returns the search that tries only the faults of an earlier finding. @param number of the retest, from 1 */
 export const searchAgain = (
-  { request, faults }: Extract<Retest, { kind: 'call-by-call' }>,
+  { request, faults, also }: Extract<Retest, { kind: 'call-by-call' }>,
   number: number,
 ): Experiment => ({
   ...SEARCH,
   id: `${SEARCH_ID}-again-${number}`,
   after: [],
   planText: (basis) =>
-    planWith(basis, texts.callReport.title, NO_FINDING, 'callByCall', { requests: [request], faults, orSimilar: true }),
+    planWith(basis, texts.callReport.title, NO_FINDING, 'callByCall', {
+      requests: [request],
+      faults,
+      ...(also && { also }),
+      orSimilar: true,
+    }),
 })
 
 /** Whether the budget of the check-up shortens a run. With a larger one, it has to run again. */

@@ -135,9 +135,10 @@ export const byRank = (a: Weakness, b: Weakness): number =>
 
 /**
  * The worst confirmed part gives the symptom, and the most telling one with this id gives the words.
- * @param ids those of all weaknesses, which no other one may claim
+ * @param causes the parts of all weaknesses by their ids, which no other one may claim
  */
-export function merged(id: string, parts: readonly Part[], ids: readonly string[]): Weakness {
+export function merged(id: string, causes: ReadonlyMap<string, readonly Part[]>): Weakness {
+  const parts = causes.get(id)!
   const ranked = parts.toSorted((a, b) => byRank(a.weakness, b.weakness))
   const all = ranked.map(({ weakness }) => weakness)
   const { finding, confirmed } = all[0]!
@@ -155,13 +156,20 @@ export function merged(id: string, parts: readonly Part[], ids: readonly string[
     .flatMap((one) => one.shown_by)
     .sort((a, b) => findingRank(a.finding) - findingRank(b.finding))
   const others = distinct([quoted, ...all].flatMap((one) => [one.id, ...(one.other_ids ?? [])]))
-  const otherIds = others.filter((other) => !ids.includes(other))
+  const otherIds = others.filter((other) => !causes.has(other))
   const logged = equal.find((one) => one.logged?.place)?.logged ?? equal.find((one) => one.logged)?.logged
+  // A part that another weakness shares would still show after this one is fixed.
+  const isOwn = (part: Part): boolean => [...causes.values()].every((some) => some === parts || !some.includes(part))
+  const retests = ranked
+    .filter((part) => part.weight > -Infinity && !part.weakness.is_expected && isOwn(part))
+    .flatMap(({ weakness }) => weakness.retest ?? [])
+    .filter(({ kind }, at, each) => kind !== quoted.retest?.kind && each.findIndex((one) => one.kind === kind) === at)
   const { other_ids: _others, ...rest } = quoted
   return {
     ...{ ...rest, finding, confirmed, requests: distinct(equal.flatMap(({ requests }) => requests)) },
     shown_by: [...new Map(shown.map((one) => [`${one.row} ${one.finding}`, one])).values()],
     ...(otherIds.length > 0 && { other_ids: otherIds }),
     ...(logged && { logged }),
+    ...(retests.length > 0 && { other_retests: retests }),
   }
 }

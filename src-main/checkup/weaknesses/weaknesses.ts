@@ -24,7 +24,7 @@ export function diagnosisOf(
     return row.state === 'single-point' ? singlePoints(row, attempt) : partsOf(attempt, known)
   })
   const causes = byCause([...known.map(ofKnown), ...parts])
-  const weaknesses = Array.from(causes, ([id, own]) => merged(id, own, [...causes.keys()]))
+  const weaknesses = Array.from(causes.keys(), (id) => merged(id, causes))
   return {
     weaknesses: weaknesses.sort((a, b) => byRank(a, b) || Number(a.id > b.id) - Number(a.id < b.id)),
     not_examined: notExamined(rows, attempts, basis),

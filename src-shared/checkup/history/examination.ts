@@ -6,7 +6,7 @@ import type { FindingKind, WeaknessKind } from '../../vocabulary/checkup'
 import { type Checkup, type CheckupRow, isJudged } from '../checkup'
 import type { Retest, Weakness } from '../weaknesses'
 import type { Coverage, CoveredCall, Question } from './history'
-import { retestOf, showingRow } from './retest'
+import { retestsOf, showingRow } from './retest'
 
 const say = message.recheck.why
 
@@ -21,9 +21,14 @@ type RetestOf<Kind> = Extract<Retest, { kind: Kind }>
 const examined = (sentence: Text): Examination => ({ isExamined: true, sentence })
 const notExamined = (sentence: Text): Examination => ({ isExamined: false, sentence })
 
-/** @param own the check-up that has the weakness */
+/** Every retest of the weakness has to be covered. @param own the check-up that has it */
 export function examinationOf(weakness: Weakness, own: Checkup, other: Checkup): Examination {
-  const retest = retestOf(weakness, own)
+  const all = retestsOf(weakness, own).map((retest) => examinationBy(retest, weakness, own, other))
+  const open = all.find(({ isExamined }) => !isExamined)
+  return open ?? examined(message.grammar.sentences(all.map(({ sentence }) => sentence)))
+}
+
+function examinationBy(retest: Retest, weakness: Weakness, own: Checkup, other: Checkup): Examination {
   if (retest.kind === 'load') return underLoad(retest.experiment, weakness, own, other)
   if (retest.kind === 'call-by-call') return callByCall(retest, other)
   // Earlier versions had no facts, and judged these under load.
@@ -47,19 +52,29 @@ const OF_ANSWERS: readonly (FindingKind | null)[] = ['no-recovery', 'outage', 'd
 function underLoad(experiment: string, weakness: Weakness, own: Checkup, other: Checkup): Examination {
   const { finding } = weakness
   const isAboutData = !OF_ANSWERS.includes(finding)
+  // A group that has passed a finding on to one of its members may still have this weakness.
   const tells = (row: CheckupRow): boolean =>
-    row.state === 'unverified'
-      ? !isAboutData
-      : isJudged(row) && !(row.state === 'nothing-new' && (finding === 'outage' || finding === 'degraded'))
+    row.state === 'unverified' ? !isAboutData : isJudged(row) && row.state !== 'nothing-new'
   const hasJudged = (id: string): boolean => other.rows.some((row) => row.id === id && tells(row))
   if (!hasJudged(experiment)) return lacking(say.notJudged(experiment), other, ({ id }) => id === experiment)
+  // What earlier runs show can take a link or a service out of a group.
+  const spared = [weakness.link ?? [], weakness.service ?? []]
+    .flat()
+    .filter((place) => targetsOf(experiment, own).includes(place) && !targetsOf(experiment, other).includes(place))
+  if (spared.length > 0) return notExamined(say.spared(experiment, spared))
   // A recheck starts a fresh system, and only a whole check-up has the earlier faults.
   const after = showingRow(weakness, own).findings.find((one) => one.finding === finding)?.after ?? []
   if (after.length > 0 && (other.subject.again || !after.every(hasJudged))) return notExamined(say.onlyAfter(after))
+  // Earlier versions stored no retest at all.
+  const needsAge = own.coverage !== undefined && weakness.retest === undefined && after.length === 0
+  if (needsAge && other.subject.again) return notExamined(say.onlyAged)
   const dropped = dataPromises(own).filter((one) => !dataPromises(other).includes(one))
   if (isAboutData && finding !== 'wrong-answers' && dropped.length > 0) return notExamined(say.unchecked(dropped))
   return examined(say.judged(experiment))
 }
+
+const targetsOf = (experiment: string, { rows }: Checkup): string[] =>
+  rows.find(({ id }) => id === experiment)?.target?.split(', ') ?? []
 
 const dataPromises = ({ promises: { keeps_writes, fresh_reads, checks = [] } }: Checkup): string[] => [
   ...(keeps_writes ? ['keepsWrites'] : []),
@@ -67,13 +82,13 @@ const dataPromises = ({ promises: { keeps_writes, fresh_reads, checks = [] } }: 
   ...checks,
 ]
 
-function callByCall({ request, faults }: RetestOf<'call-by-call'>, other: Checkup): Examination {
+function callByCall({ request, faults, also = [] }: RetestOf<'call-by-call'>, other: Checkup): Examination {
   const keyOf = (some: readonly BrokenCall[]): string =>
     JSON.stringify(some.map(({ link, call, nth, fault, as = 'reset' }) => [link, call, nth, fault, as]))
   const isSearch = (row: CheckupRow): boolean => experimentOf(row).startsWith('call-by-call')
   // A search lets answers come late only on some links.
   const covers = (tried: BrokenCall[] | null): boolean =>
-    tried ? keyOf(tried) === keyOf(faults) : faults.every(({ as }) => as !== 'silence')
+    tried ? keyOf(tried) === keyOf(faults) : [...faults, ...also].every(({ as }) => as !== 'silence')
   // Earlier versions named each request whose search was unfinished.
   const isCovered = other.coverage
     ? other.coverage.broken.some((one) => one.request === request && covers(one.faults))
@@ -136,7 +151,10 @@ const leastQuestions = (kind: WeaknessKind, { questions }: CoveredCall): Questio
 function wasAsked(before: CoveredCall, kind: WeaknessKind, today: readonly CoveredCall[]): boolean {
   const alike = today.filter(({ request, link }) => request === before.request && link === before.link)
   const same = alike.filter(({ call }) => call === before.call)
+  const isOfWait = QUESTIONS[kind] !== undefined
+  const isAnswered = (question: Question, { questions, cut_short }: CoveredCall): boolean =>
+    questions.includes(question) && !(isOfWait && cut_short?.includes(question))
   return before.questions
     .filter((question) => QUESTIONS[kind]?.includes(question) ?? true)
-    .every((question) => (same.length > 0 ? same : alike).some(({ questions }) => questions.includes(question)))
+    .every((question) => (same.length > 0 ? same : alike).some((one) => isAnswered(question, one)))
 }

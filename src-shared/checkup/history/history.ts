@@ -30,6 +30,8 @@ export interface CoveredCall {
   is_fallback?: true
   /** those whose result is known */
   questions: Question[]
+  /** those among them for which a budget has ended the watch early, while the caller was still waiting */
+  cut_short?: Question[]
 }
 
 export interface Sighting {

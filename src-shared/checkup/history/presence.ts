@@ -12,7 +12,7 @@ import type { Retest, Weakness } from '../weaknesses'
 import { examinationOf } from './examination'
 import type { Coverage } from './history'
 import { isRecheck } from './recheck'
-import { linksIn, retestOf, showingRow } from './retest'
+import { linksIn, retestOf, retestsOf, showingRow } from './retest'
 
 const say = message.recheck.why
 
@@ -27,15 +27,15 @@ export type Parts = Pick<Checkup, 'graph'> & { coverage?: Pick<Coverage, 'reques
 /** @param own the check-up that has the weakness */
 export function presenceOf(weakness: Weakness, own: Checkup, other: Checkup): Answer {
   const [same] = matchesOf(weakness, own, other)
-  if (same && isMitigated(weakness, same)) return { answer: 'gone', sentence: say.mitigated(same.sentence) }
-  if (same) return { answer: 'still-there', sentence: same.sentence }
+  if (same && !isMitigated(weakness, same)) return { answer: 'still-there', sentence: same.sentence }
   const missing = missingPart(weakness, own, other)
   if (missing !== null) return { answer: 'obsolete', sentence: missing }
   const { isExamined, sentence } = examinationOf(weakness, own, other)
   const hiding = other.weaknesses?.find((one) => canHide(one, weakness, own, other))
   if (hiding) return { answer: 'unknown', sentence: say.hidden(hiding.title) }
   if (!isExamined) return { answer: 'unknown', sentence }
-  return { answer: 'gone', sentence: message.grammar.sentences([sentence, ...doubtsAbout(weakness, own, other)]) }
+  const evidence = same ? say.mitigated(same.sentence) : sentence
+  return { answer: 'gone', sentence: message.grammar.sentences([evidence, ...doubtsAbout(weakness, own, other)]) }
 }
 
 /** Returns the weaknesses of the other check-up that are this one. A cause that was `*->db` can have become two. */
@@ -56,9 +56,14 @@ export function matchesOf(weakness: Weakness, own: Checkup, { weaknesses: others
   return named.length > 0 ? named : candidates.filter((one) => sharesFault(one) && !idsOf(siblings).includes(one.id))
 }
 
-/** A load can take a storm of retries for a long wait, so a storm has that id too. Single requests tell them apart. */
-const areDistinct = (a: Weakness, b: Weakness): boolean =>
-  a.kind !== b.kind && a.retest?.kind === 'timeouts' && b.retest?.kind === 'timeouts'
+/**
+ * A load can take a storm of retries for a long wait, so a storm has that id too. Single requests tell them apart. But a
+ * caller that doesn't recover on a link has one weakness, whether its users then wait or get an error.
+ */
+function areDistinct(a: Weakness, b: Weakness): boolean {
+  const isOneStandstill = a.link === b.link && [a, b].every(({ finding }) => finding === 'no-recovery')
+  return a.kind !== b.kind && !isOneStandstill && [a, b].every(({ retest }) => retest?.kind === 'timeouts')
+}
 
 const idsOf = (weaknesses: readonly Weakness[]): string[] => weaknesses.map(({ id }) => id)
 
@@ -93,11 +98,24 @@ const requestsOf = ({ requests }: Weakness, retest: Retest): string[] =>
 /** After these, a caller no longer shows how it treats its calls. */
 const STOPPING: readonly WeaknessKind[] = ['died', 'never-calls-again', 'blocked', 'aborted-transaction']
 
+const BEHIND_STORM: WeaknessKind[] = ['long-wait', 'inner-timeout', 'unprotected-fallback', 'retry-after-ignored']
+
+/** The facts don't name these beside such a weakness of the same call. */
+const HIDDEN_BY: Partial<Record<WeaknessKind, WeaknessKind[]>> = {
+  'long-wait': ['head-only-timeout', 'inner-timeout', 'unprotected-fallback'],
+  'unprotected-fallback': ['head-only-timeout', 'inner-timeout', 'long-wait'],
+  'retry-storm': [...BEHIND_STORM, 'reconnect-storm'],
+  'reconnect-storm': [...BEHIND_STORM, 'retry-storm'],
+}
+
 /** Whether a weakness of the other check-up can stand in the place of this one. */
 function canHide(rival: Weakness, weakness: Weakness, own: Checkup, other: Checkup): boolean {
   // If both were seen together before, it doesn't.
-  if (matchesOf(rival, other, own).length > 0) return false
-  const retest = retestOf(weakness, own)
+  if (matchesOf(rival, other, own).some((one) => isExpected(rival) || !isExpected(one))) return false
+  return retestsOf(weakness, own).some((retest) => hidesFrom(retest, rival, weakness, other))
+}
+
+function hidesFrom(retest: Retest, rival: Weakness, weakness: Weakness, other: Checkup): boolean {
   if (retest.kind === 'call-by-call') {
     const its = retestOf(rival, other)
     const isNear = rival.link === weakness.link || isRecheck(other)
@@ -110,8 +128,8 @@ function canHide(rival: Weakness, weakness: Weakness, own: Checkup, other: Check
       ({ row, finding }) => isThere(row) && findingRank(finding) <= findingRank(weakness.finding),
     )
   }
-  if (rival.link === undefined || !retest.links.includes(rival.link)) return false
-  if (rival.kind === 'long-wait') return weakness.kind === 'head-only-timeout'
+  if (rival.link === undefined || !retest.links.includes(rival.link) || isExpected(rival)) return false
+  if (HIDDEN_BY[rival.kind]?.includes(weakness.kind)) return true
   return rival.kind === 'died' || (STOPPING.includes(rival.kind) && !STOPPING.includes(weakness.kind))
 }
 

@@ -31,6 +31,11 @@ export function retestOf(weakness: Weakness, checkup: Checkup): Retest {
   return links.length > 0 ? { kind: 'timeouts', links, requests: weakness.requests } : { kind: 'load', experiment }
 }
 
+export const retestsOf = (weakness: Weakness, checkup: Checkup): Retest[] => [
+  retestOf(weakness, checkup),
+  ...(weakness.other_retests ?? []),
+]
+
 /** Returns the row with the worst symptom of a weakness, and among several the one that its sentence describes. */
 export function showingRow({ shown_by, finding, run }: Weakness, { rows }: Checkup): CheckupRow {
   const rowsOf = (shown: Weakness['shown_by']): CheckupRow[] =>

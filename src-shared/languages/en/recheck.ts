@@ -41,6 +41,10 @@ export const recheck = {
     notJudged: (experiment: string) => `The experiment ${experiment} has no result that tells.`,
     onlyAfter: (experiments: string[]) =>
       `It showed only after ${listed(experiments)}. Run the plan of its finding, or a whole check-up.`,
+    onlyAged:
+      'It showed only on a system that had been in use for a while. Run the plan of its finding, or a whole check-up.',
+    spared: (experiment: string, places: string[]) =>
+      `The experiment ${experiment} no longer breaks ${listed(places)}.`,
     unchecked: (names: string[]) => `The data was not checked as before: this check-up lacks ${listed(names)}.`,
     hidden: (title: string) => `Another weakness at the same place may hide it: “${title}”.`,
     noService: (service: string) => `The system no longer has the service ${service}.`,

@@ -35,6 +35,8 @@ export const recheck: typeof en.recheck = {
     notBroken: (request, call) => `针对 ${request} 的调用 ${call} 的故障没有命中，或者没有得到判定。`,
     notJudged: (experiment) => `实验 ${experiment} 没有可供判断的结果。`,
     onlyAfter: (experiments) => `它只在 ${listed(experiments)} 之后出现。请运行该发现的计划，或者做一次完整的体检。`,
+    onlyAged: '它只在运行过一段时间的系统上出现。请运行该发现的计划，或者做一次完整的体检。',
+    spared: (experiment, places) => `实验 ${experiment} 已不再破坏 ${listed(places)}。`,
     unchecked: (names) => `数据没有像之前那样得到检查：这次体检缺少 ${listed(names)}。`,
     hidden: (title) => `同一位置的另一个弱点可能掩盖了它：“${title}”。`,
     noService: (service) => `系统中已没有服务 ${service}。`,

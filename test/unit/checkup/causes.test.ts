@@ -221,6 +221,11 @@ describe('a cause that two sources show', () => {
       [{ id: crash.id, title: 'Known', retest: { kind: 'timeouts' }, logged: { place: 'a.js:1' } }],
     ))
 
+  it('is checked again by single requests and by the load', () => {
+    const [both] = diagnosed([stuck([exit('orders'), logged('orders', 'a.js:1')], { order: REFUSED })], [crash])
+    expect(both).toMatchObject({ retest: { kind: 'timeouts' }, other_retests: [{ kind: 'load' }] })
+  })
+
   it('is two crashes if their traces lead to different lines, or one is for lack of memory', () => {
     const elsewhere = { ...crash, logged: { service: 'orders', error: 'Error: y', place: 'b.js:2' } }
     expect(idsOf([stuck([exit('orders'), logged('orders', 'a.js:1')], {})], [elsewhere])).toHaveLength(2)

@@ -94,6 +94,8 @@ describe('a weakness that a later check-up lacks', () => {
   it.each([
     [WAIT, fromFacts('died')],
     [fromFacts('head-only-timeout'), WAIT],
+    [fromFacts('inner-timeout'), WAIT],
+    [WAIT, fromFacts('retry-storm')],
     [STUCK, fromLoad('died:web->db')],
     [TWICE, fromSearch('half-done:order')],
   ])('stays open if a new one can hide it, but not if both were seen together: $id', (weakness, rival) => {
@@ -101,7 +103,40 @@ describe('a weakness that a later check-up lacks', () => {
     expect(presenceOf(weakness, checkupWith([weakness, rival]), checkupWith([rival])).answer).toBe('gone')
   })
 
+  it('stays open if a budget has ended the wait early, so that only something expected was seen', () => {
+    const calls = [{ ...call('web->pay'), cut_short: ['silence' as const] }]
+    const bounded = { ...WAIT, is_expected: true as const }
+    expect(answerOf(WAIT, { coverage: { calls } }, [bounded])).toMatch(/^unknown/)
+    expect(answerOf(WAIT, { coverage: { calls: [call('web->pay', ['reset'])] } }, [bounded])).toMatch(/^unknown/)
+    expect(answerOf(WAIT, {}, [bounded])).toMatch(/^gone: What remains/)
+  })
+
+  it('stays open until each kind of run that showed it has run', () => {
+    const both = { ...TWICE, other_retests: [STUCK.retest!] }
+    expect(answerOf(both, { states: {} })).toMatch(/^unknown: .* db-down/)
+    expect(answerOf(both, { coverage: NOTHING })).toMatch(/^unknown: .* POST/)
+    expect(answerOf(both)).toMatch(/^gone: .* POST .* db-down/)
+  })
+
+  it('stays open if its group has passed a finding on, or no longer breaks its link', () => {
+    expect(answerOf(STUCK, { states: { 'db-down': 'nothing-new' } })).toMatch(/^unknown/)
+    const ofGroup = { showing: { target: 'web->pay, web->db' } }
+    expect(answerOf(STUCK, {}, [], ofGroup)).toBe('unknown: The experiment db-down no longer breaks web->db.')
+  })
+
+  it('stays open after a recheck if only a longer load had shown it', () => {
+    const subject = { system: 'shop', set: [], only: [], again: [] }
+    expect(answerOf({ ...STUCK, retest: undefined }, { subject })).toMatch(/^unknown: .* in use for a while/)
+  })
+
+  it('is still there if its users now wait instead of getting an error', () => {
+    const stuck = { finding: 'no-recovery' as const, other_ids: ['never-calls-again:web->pay', 'blocked:web->pay'] }
+    const [before, now] = ['never-calls-again', 'blocked'].map((kind) => fromFacts(kind, 'web->pay', stuck))
+    expect(answerOf(before!, {}, [now!])).toMatch(/^still-there/)
+  })
+
   it('is gone beside a new one at another place, or a milder one', () => {
+    expect(answerOf(fromFacts('head-only-timeout'), {}, [{ ...WAIT, is_expected: true }])).toMatch(/^gone/)
     expect(answerOf(WAIT, {}, [fromFacts('died', 'web->db')])).toMatch(/^gone/)
     expect(answerOf(STUCK, {}, [fromLoad('degraded:db', 'db-down', { finding: 'degraded' })])).toMatch(/^gone/)
   })
@@ -276,7 +311,7 @@ describe('a recheck', () => {
     }))
 
   it('shows a new weakness, and fails only for a new severe one', () => {
-    const storm = recheckOf([WAIT], [fromFacts('retry-storm')])
+    const storm = recheckOf([WAIT], [fromFacts('retry-storm', 'web->db')])
     expect(storm.page).toMatch(/^\nGONE, BUT SOMETHING NEW: Weaknesses: 1 gone, 1 new\..*New +Title of retry-storm/s)
     const died = fromFacts('died', 'web->db', { finding: 'no-recovery' })
     const answers = [storm, recheckOf([WAIT], [died]), recheckOf([WAIT], [STUCK])].map(({ answer }) => answer)

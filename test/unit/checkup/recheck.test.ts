@@ -18,7 +18,8 @@ import { markdownOf } from '../../../src-main/report/markdown'
 import type { Store } from '../../../src-main/store/store'
 import { newFolder } from '../../folder'
 import { model } from '../report/model'
-import { examined } from './drawn'
+import { checkedUp, examined } from './drawn'
+import { drawTimeouts } from './drawn-facts'
 import { checkupWith, fromFacts, fromLoad, fromSearch, LOST_ANSWER } from './history'
 
 const WAIT = fromFacts('long-wait')
@@ -69,6 +70,8 @@ it('a recheck runs only what showed its weaknesses, and nothing for a place that
   const twice = fromSearch('done-twice:order', [{ ...LOST_ANSWER, link: 'orders->payments' }])
   expect(idsFor(fromFacts('long-wait', 'orders->payments'))).toEqual(['timeouts'])
   expect(idsFor(twice)).toEqual(['call-by-call-again-1'])
+  const both = { ...twice, other_retests: [{ kind: 'load' as const, experiment: 'payments-down' }] }
+  expect(idsFor(both)).toEqual(expect.arrayContaining(['call-by-call-again-1', 'payments-down']))
   expect(idsFor(fromFacts('long-wait', 'orders->mail'))).toEqual([])
 })
 
@@ -83,6 +86,27 @@ it('a recheck of a request that was removed needs no run, and doesn’t say that
   const result = comparingWithEarlier(store, recheck)(design.combine(soFar, { ...header, end: 'COMPLETED' }))
   expect(result.answer).toBe('open')
   expect(markdownOf(describeCheckup(result))).toMatch(/CAN’T TELL.*Can’t be checked.*no longer sends refund/s)
+})
+
+it('a recheck of a finding tries its other faults in the same run', async () => {
+  const first = { ...LOST_ANSWER, link: 'orders->payments' }
+  const also = [
+    { ...first, fault: 'kill-caller' },
+    { ...first, fault: 'lost-call' },
+  ] as const
+  const retest = { kind: 'call-by-call' as const, request: 'order', faults: [first], also: [...also] }
+  const { allPlans } = await checkedUp('shop', undefined, { again: [{ weakness: 'a', retest }] })
+  expect(allPlans).toMatchObject([{ callByCall: { faults: [first], also } }])
+})
+
+it('a wait that was watched for less than the longest time is recorded as cut short', async () => {
+  const { plan } = await examined('shop')
+  const cutAfter = (watched_ms: number) => {
+    const waits = { answer: { ms: null, watched_ms, seen: 'still-waiting' as const } }
+    const timeouts = drawTimeouts({ page: [{ link: 'web->pay', waits }] })
+    return coverageOf({ plan, timeouts }, []).calls[0]!.cut_short
+  }
+  expect([cutAfter(2_000), cutAfter(7_990)]).toEqual([['silence'], undefined])
 })
 
 it('faults call by call count as tried only if they were hit, judged and harmless', async () => {
