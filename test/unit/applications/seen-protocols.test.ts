@@ -90,12 +90,12 @@ it('a chosen experiment runs, or keeps its row, if the service turns out to be a
   const links = [{ link: 'gate->tally', protocol: 'grpc' }]
   async function select(id: string, text?: string) {
     const { plan, formerPlan, subject } = withProtocolsOf({ links }, await examine([id], text))
-    return selectExperiments(plan, subject.only, NOTHING_SEEN, formerPlan)
+    return selectExperiments(plan, subject, NOTHING_SEEN, formerPlan)
   }
   expect((await select('tally-restarts')).experiments).toContainEqual(expect.objectContaining({ id: 'tally-restarts' }))
-  expect((await select('tally-garbled', textOf(undefined, 'http://${tally}'))).asked).toMatchObject([
-    { id: 'tally-garbled' },
-  ])
+  expect((await select('tally-garbled', textOf(undefined, 'http://${tally}'))).experiments).toContainEqual(
+    expect.objectContaining({ id: 'tally-garbled' }),
+  )
 })
 
 it('a check-up treats a service as an application once its first run has shown gRPC', async () => {
@@ -106,7 +106,11 @@ it('a check-up treats a service as an application once its first run has shown g
   expect(idsOf(examined)).not.toContain('tally-deploy')
   expect(idsOf(after('grpc'))).toEqual(expect.arrayContaining(['tally-deploy', 'tally-throttled']))
   expect(idsOf(examined)).toContain('tally-restarts')
-  expect(idsOf(after('grpc')), 'no id is lost').toEqual(expect.arrayContaining(idsOf(examined)))
+  const { plan, formerPlan } = after('grpc')
+  const selectable = selectExperiments(plan, { only: ['*'] }, NOTHING_SEEN, formerPlan).experiments.map(({ id }) => id)
+  expect(selectable, 'no id is lost').toEqual(expect.arrayContaining(idsOf(examined)))
+  const ofServices = idsOf(examined).filter((id) => !id.startsWith('all-'))
+  expect(idsOf({ plan }), 'only a group can lose its members').toEqual(expect.arrayContaining(ofServices))
   expect(after('grpc').text).toContain('"speaks": "grpc"')
   const studyOf = ({ text }) => ({ planText: text, seeds: [1], conditions: {} })
   expect(differencesOf(studyOf(examined), studyOf(after('grpc'))), 'it can continue').toEqual([])
