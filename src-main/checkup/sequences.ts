@@ -11,6 +11,7 @@
  * What a crash destroys grows with the data. So a store that didn't recover first crashes once more, after a longer load.
  */
 import { message } from '@shared/languages/message'
+import { has } from '@shared/plan/capabilities'
 import { formatDuration } from '@shared/yaml/units'
 import { isProof } from '@shared/run/evidence'
 import type { StudyRun, StudyRuns } from '@shared/run/studies/study'
@@ -89,7 +90,9 @@ function withEarlier(
 ): Sequel {
   const firstSeen = worst.seen[0]!
   const earlier = earlierOf(firstSeen, row, rows, soFar)
-  if (earlier.length === 0) return { row }
+  // Services that were degraded once, and not on a fresh system, are not worth a third run. In a cluster, elections vary.
+  const isMarginal = worst.finding === 'degraded' && !has(row.basis.plan, 'peers')
+  if (earlier.length === 0) return { row: isMarginal ? { ...row, need: null } : row }
   const names = earlier.map((one) => one.row.experiment.id).join(', ')
   const { basis, experiment } = row
   const together = writer.variantOf(`${row.variant} after ${names}`, afterEarlier(earlier, row), basis, soFar)

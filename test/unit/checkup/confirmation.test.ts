@@ -79,6 +79,14 @@ it('degraded service that shows once beside a confirmed outage gets no run of it
   expect(row(LATER).findings).toMatchObject([{ confirmed: true }, { finding: 'degraded', confirmed: false }])
 })
 
+it.each([
+  ['degraded service', { values: { 'response.p90 order': 2_500 } }, 2],
+  ['an outage', OUTAGE, 3],
+])('what a fresh system doesn’t repeat gets a third run, unless it is degraded service: %s', async (_, drawn, runs) => {
+  const { row } = await ofPair((id, round) => (id === EARLIER && round === 0 ? drawn : undefined))
+  expect(row(EARLIER)).toMatchObject({ confirmed: false, runs: { length: runs } })
+})
+
 describe('a finding that the fresh system does not show', () => {
   const [TOGETHER, WITHOUT] = [`${LATER} after ${EARLIER}`, `${EARLIER} without ${LATER}`]
   const afterEarlier =
