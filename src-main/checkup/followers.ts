@@ -7,7 +7,7 @@ import type { RowProgress } from './variants'
 
 /**
  * A follower that shows the same on a fresh system has confirmed it, and names the cause. So the group keeps its finding,
- * and gets a second run, only if no follower has one.
+ * and gets a second run, only if no follower has one, or if it has blamed members that don't follow.
  */
 export const withFollowers = (rows: readonly RowProgress[]): RowProgress[] => {
   const borneOut = rows.map((row) => asFollower(row, rows))
@@ -30,7 +30,7 @@ function asFollower(row: RowProgress, rows: readonly RowProgress[]): RowProgress
 
 function asGroup(row: RowProgress, rows: readonly RowProgress[]): RowProgress {
   const [worst] = row.experiment.members ? countsOf(row.runs) : []
-  if (worst === undefined) return row
+  if (worst === undefined || row.experiment.blamesMembers) return row
   const followers = rows.filter((one) => follows(one, row))
   const [found, open] = [
     followers.filter(({ runs }) => countsOf(runs).length > 0),

@@ -13,12 +13,14 @@ import { descriptionFor, type Systems } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import { type FindingKind, isSevere } from '@shared/vocabulary/checkup'
 import { promisesOf } from './base-plan'
+import { resultOfSearch } from './call-by-call'
 import { CHANCES, needOf } from './confirmation'
 import { CONTROL } from './experiments/control'
 import { type Basis, type Experiment, type EarlierResults, TIMEOUTS_ID } from './experiments/experiment'
 import { isGroup } from './experiments/groups'
 import { faultMsFor, shortestFaultMs } from './experiments/lengths'
 import { isOneAtATime, isShortened } from './experiments/one-at-a-time'
+import { resultOfTimeouts } from './facts/timeouts-run'
 import { CONFIRMATIONS, countsOf, freshFirst, isClean, isConfirmed, isFresh, isRepeated, missedNodes } from './findings'
 import { withFollowers } from './followers'
 import { judgedFault } from './judged'
@@ -27,6 +29,7 @@ import { type ExperimentRuns, isDoubtfulSinglePoint } from './rows'
 import { selectExperiments } from './selection'
 import { sequelOf } from './sequences'
 import { type PlanWriter, type RowProgress, runsOf, type StoredVariant } from './variants'
+import { blamedIn } from './weaknesses/parts'
 import { isConfirmedElsewhere } from './weaknesses/weaknesses'
 
 const say = message.checkups
@@ -128,7 +131,13 @@ function settled(sources: Sources): Battery {
     const awaited = battery.rows.flatMap(({ experiment }) => [experiment.id, ...(experiment.after ?? [])])
     const over = awaited.filter((id) => !runs.has(id) && !isOpen(id))
     if (over.length === 0) return battery
-    for (const id of over) runs.set(id, [])
+    // A run whose findings others have confirmed counts, although its system was warm.
+    const spared = battery.rows.flatMap((row) => (row.isKnown ? row.runs.filter(isUsableRun) : []))
+    for (const id of over)
+      runs.set(
+        id,
+        spared.flatMap(({ variant, report }) => (variant === id ? report : [])),
+      )
   }
 }
 
@@ -141,7 +150,8 @@ function rowsOf(seen: EarlierResults, sources: Sources): Battery {
     ...{ control: seen.control, timeouts: seen.timeouts, faultMs: shortestFaultMs(promises) },
   }
   const remedied = remediedBy(sources.remedies, seen, shortest)
-  const { experiments, probe, hasLoad } = selectExperiments(plan, { ...subject, remedied }, seen, formerPlan)
+  const diagnosed: EarlierResults = { ...seen, blamedIn: (report, one) => blamedIn(report, one, shortest) }
+  const { experiments, probe, hasLoad } = selectExperiments(plan, { ...subject, remedied }, diagnosed, formerPlan)
   const context = { ...sources, seen, probe }
   const probes = experiments.filter(({ id }) => id === probe).flatMap((one) => attemptsAt(one, shortest, context))
   const probed = probes.at(-1)?.runs.find(isUsableRun)
@@ -153,7 +163,8 @@ function rowsOf(seen: EarlierResults, sources: Sources): Battery {
       return one.id === probe ? probes : attemptsAt(one, basis, context)
     })
     .map((row, index) => (index === 0 && !hasLoad ? { ...row, need: null } : row))
-  return { rows: withFollowers(rows).map((row, _, all) => unlessKnown(row, all)), hasLoad, basis, probe, reactionMs }
+  const needed = withFollowers(rows).map((row, _, all) => unlessKnown(row, all, sources))
+  return { rows: needed, hasLoad, basis, probe, reactionMs }
 }
 
 /**
@@ -184,14 +195,31 @@ const isWaiting = ({ after = [] }: Experiment, { seen }: Context): boolean => af
  * One weakness shows in many experiments, and confirming it in each would take most of the time. A second run is still
  * made if the matrix or a later experiment rests on it.
  */
-function unlessKnown(row: RowProgress, rows: readonly RowProgress[]): RowProgress {
+function unlessKnown(row: RowProgress, rows: readonly RowProgress[], sources: Sources): RowProgress {
+  if (row.need === null || row.runs.length === 0) return row
   const { id, after } = row.experiment
   const isBuiltOn = after === undefined || rows.some(({ experiment }) => experiment.after?.includes(id))
   const isDispensable = row.need === 'follow-up' || (row.need === 'confirmation' && !isBuiltOn)
   const underLoad = rows.filter((one) => !isOneAtATime(one.experiment))
-  return isDispensable && row.runs.length > 0 && isConfirmedElsewhere(row, underLoad)
-    ? { ...row, need: null, isKnown: true }
-    : row
+  const isKnown = (isDispensable && isConfirmedElsewhere(row, underLoad)) || repeatsSingleRequests(row, rows, sources)
+  return isKnown ? { ...row, need: null, isKnown: true } : row
+}
+
+/**
+ * Whether single requests have shown all that a load has, and as badly. The second run is still made if a person has
+ * chosen the experiment, or if a remedy will be judged by it.
+ */
+function repeatsSingleRequests(row: RowProgress, rows: readonly RowProgress[], sources: Sources): boolean {
+  const { examined, remedies, writer } = sources
+  const { experiment, basis, runs } = row
+  const counts = isOneAtATime(experiment) || experiment.entries.length === 0 ? [] : countsOf(runs)
+  const isChosen = examined.subject.only.length > 0 || examined.subject.again !== undefined
+  const hasRemedy = counts.some(({ finding }) => remediesAgainst(finding, experiment, remedies).length > 0)
+  if (counts.length === 0 || basis.timeouts === null || isChosen || hasRemedy) return false
+  const known = rows
+    .filter((one) => isOneAtATime(one.experiment))
+    .flatMap((one) => (one.id === TIMEOUTS_ID ? resultOfTimeouts : resultOfSearch)(one, writer.forPeople).weaknesses)
+  return isConfirmedElsewhere(row, [], known)
 }
 
 type Context = Sources & { seen: EarlierResults; probe: string | undefined }

@@ -45,7 +45,7 @@ export function selectExperiments(
   const isRetested = choice.again?.some(({ retest }) => retest.kind === 'timeouts')
   const experiments = battery
     .filter((one) => one === CONTROL || one === probe || selected.has(one) || (isRetested && one.id === TIMEOUTS_ID))
-    .map((one) => (one.id === TIMEOUTS_ID ? timeoutsRun(scope) : isNamed(one, choice) ? one : abridged(one)))
+    .map((one) => (one.id === TIMEOUTS_ID ? timeoutsRun(scope) : (isNamed(one, choice) ? byItself : abridged)(one)))
   const searches = (choice.again ?? []).flatMap(({ retest }, at) =>
     retest.kind === 'call-by-call' ? searchAgain(retest, at + 1) : [],
   )
@@ -73,6 +73,9 @@ function isChosen(experiment: Experiment, { only, again, remedied }: Choice, see
 
 const isNamed = (experiment: Experiment, { only, again, remedied }: Choice): boolean =>
   again !== undefined || only.length > 0 || remedied?.(experiment) === true
+
+/** A named experiment stands in for no group. */
+const byItself = (one: Experiment): Experiment => ({ ...one, rank: undefined })
 
 /** What single requests have found would otherwise be found again, and would need a second run. */
 const abridged = (one: Experiment): Experiment =>

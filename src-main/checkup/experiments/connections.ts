@@ -6,7 +6,7 @@ import { onAllCalls } from './bad-answers'
 import { inUse, isKnownToLast, linkIn, protocolTo } from './earlier'
 import { always } from './expectations'
 import type { EarlierResults, Experiment, Family, GroupId, Subject } from './experiment'
-import { breaksDown, callsOn, isLast } from './measured'
+import { breaksDown, callsOn, isLast, neverReconnects } from './measured'
 
 /**
  * A pause that doubles from 0.25, 0.5 or 1 s has its next attempt 15 s after this outage. It also outlasts ten retries
@@ -26,7 +26,9 @@ function deadConnections(subject: Subject, seen: EarlierResults): Experiment {
     // An HTTP client that closes a connection when it gives up can't keep a dead one.
     const waits = callsOn(link, seen).flatMap((call) => call.waits.answer ?? [])
     const closes = callsApplication && !cancelsCalls && waits.some((wait) => wait.seen === 'closed')
-    return linkIn(seen.control, link)?.feed === true || (isPooled && !closes && !breaksDown(link, 'silence', seen))
+    // A caller that replaces no connection after a reset replaces no dead one either.
+    const isKnown = breaksDown(link, 'silence', seen) || neverReconnects(link, seen)
+    return linkIn(seen.control, link)?.feed === true || (isPooled && !closes && !isKnown)
   }
   return {
     ...onAllCalls(subject, 'dead-connections', { fault: 'dead-connections' }),

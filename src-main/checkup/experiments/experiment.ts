@@ -1,7 +1,7 @@
 /** What an experiment of a check-up consists of, and what a family of experiments is given. */
 import type { Message } from '@shared/languages/text'
 import type { Plan, PlanNode } from '@shared/plan/plan'
-import type { Report } from '@shared/run/report'
+import type { ExpectationResult, Report } from '@shared/run/report'
 import type { Description } from '@shared/descriptions/description'
 import type { PlanService } from '@shared/services/service'
 import type { Timeouts } from '@shared/timeouts/timeouts'
@@ -127,8 +127,12 @@ export interface Experiment {
   isMeasured?: boolean
   /** the group that stands in for it. It runs if the group points at it */
   group?: Membership | undefined
+  /** absent = that of its kind */
+  rank?: number | undefined
   /** only for a group: the ids of the experiments that it stands in for */
   members?: string[]
+  /** only for a group: its records have blamed the links of several members, so it keeps its finding and confirms it */
+  blamesMembers?: boolean
   /** Returns its whole plan, if that has no load and no timeline. */
   planText?(basis: Basis): string
   /** the service or node that the fault takes away, if it has no other replica */
@@ -173,6 +177,16 @@ export interface EarlierResults {
   timeouts: Timeouts | null
   /** the usable runs by the id of their experiment: those on fresh systems first, and then the oldest */
   runs: ReadonlyMap<string, readonly Report[]>
+  /** Returns the links on which a run shows a weakness; absent = runs are not diagnosed. */
+  blamedIn?(report: Report, experiment: Experiment): Blame[]
+}
+
+export interface Blame {
+  link: string
+  /** the missed expectations of the run that the weakness explains */
+  symptoms: ExpectationResult[]
+  /** the requests that fail of it */
+  requests: string[]
 }
 
 export const NOTHING_SEEN: EarlierResults = { control: null, timeouts: null, runs: new Map() }
@@ -207,7 +221,7 @@ export const single = (id: string, keys: FaultKeys): Pick<Experiment, 'id' | 'en
 export const judgedKeys = ({ id, entries }: Pick<Experiment, 'id' | 'entries'>): FaultKeys | null =>
   entries.find((entry) => entry.id === id)?.keys ?? null
 
-export const experimentRank = ({ kind }: Experiment): number => RANKS[kind]
+export const experimentRank = ({ kind, rank }: Experiment): number => rank ?? RANKS[kind]
 
 /** Returns the service that the requests have to do without; null = the experiment is of another kind. */
 export const missingIn = ({ demand }: Experiment): string | null =>

@@ -1,15 +1,14 @@
 /**
  * A group breaks many links or services in one run, and stands in for the experiments that break one each. Most systems
- * pass it. Otherwise its records point at some of its members, whose runs then tell the cause.
+ * pass it. Otherwise its records name the causes, or point at some of its members, whose runs then tell them.
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
-import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
 import { isBystander } from '../facts/uses'
 import { always, withoutMeasured } from './expectations'
-import { type EarlierResults, type Experiment, type GroupId, judgedKeys, single } from './experiment'
+import { type EarlierResults, type Experiment, experimentRank, type GroupId, judgedKeys, single } from './experiment'
 import { startMsOf, wholeSeconds } from './lengths'
 import { afterFacts } from './measured'
 import { startEntries, startLengthMs } from './starts'
@@ -31,22 +30,42 @@ export const isGroup = (id: string): boolean => Object.hasOwn(GROUPS, id)
 
 /** Returns the experiments and then their groups. A member needs a run only if it is alone, or if its group points at it. */
 export function inGroups(all: readonly Experiment[], plan: Plan, seen: EarlierResults): Experiment[] {
-  const needed = new Set<Experiment>()
+  const needed = new Map<Experiment, Pick<Experiment, 'rank'>>()
   const groups = (Object.keys(GROUPS) as GroupId[]).flatMap((id): Experiment[] => {
     const members = all.filter((one): one is Member => one.group?.id === id)
     if (members.length === 0) return []
     const isAlone = members.length === 1
-    for (const member of isAlone ? members : followersOf(members, seen.runs.get(id), plan, seen)) needed.add(member)
     const own = { service: null, members: members.map((one) => one.id), onlyIfNamed: isAlone }
-    return [{ ...GROUPS[id](id, members), ...own, ...afterFacts({ plan }) }]
+    const group = { ...GROUPS[id](id, members), ...own, ...afterFacts({ plan }) }
+    const { followers, ...rest } = isAlone ? { followers: members } : followersOf(group, members, plan, seen)
+    // An only member has its turn right after the groups that are as likely to find something as its own.
+    const rank = Math.min(experimentRank(members[0]!), experimentRank(group) + 1)
+    for (const member of followers) needed.set(member, isAlone ? { rank } : {})
+    return [{ ...group, ...rest }]
   })
-  return [...all.map((one) => (one.group ? { ...one, onlyIfNamed: !needed.has(one) } : one)), ...groups]
+  return [
+    ...all.map((one) => (one.group ? { ...one, onlyIfNamed: !needed.has(one), ...needed.get(one) } : one)),
+    ...groups,
+  ]
 }
 
-/** @param reports the usable runs of the group; undefined = it is not over yet */
-function followersOf(members: Member[], reports: readonly Report[] | undefined, plan: Plan, seen: EarlierResults) {
-  if (reports?.length === 0) return members
-  return (reports ?? []).flatMap((report) => suspectsIn(report, members, plan, seen))
+/**
+ * One more run of the group confirms all the weaknesses that its records name. If they are those of a single member, a
+ * run of that one takes no longer, and its plan is simpler.
+ */
+function followersOf(
+  group: Experiment,
+  members: Member[],
+  plan: Plan,
+  seen: EarlierResults,
+): Pick<Experiment, 'blamesMembers'> & { followers: Member[] } {
+  const reports = seen.runs.get(group.id)
+  if (reports === undefined) return { followers: [] }
+  if (reports.length === 0) return { followers: members }
+  const suspects = reports.flatMap((report) => suspectsIn(report, members, plan, seen))
+  const open = reports.flatMap((report) => suspectsIn(report, members, plan, seen, seen.blamedIn?.(report, group)))
+  const blamed = members.filter((one) => suspects.includes(one) && !open.includes(one))
+  return blamed.length > 1 ? { followers: open, blamesMembers: true } : { followers: suspects }
 }
 
 const linksOf = (members: readonly Member[]): string[] => members.flatMap(({ group }) => group.links)

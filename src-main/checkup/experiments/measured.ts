@@ -42,6 +42,12 @@ export const breaksDown = (link: string, failure: 'reset' | 'error' | 'silence',
       (reaction?.exited ?? reaction?.lasts) !== undefined || (failure === 'reset' && reconnect?.is_seen === false),
   )
 
+/** Whether the caller goes on running after a reset, but makes no further call. */
+export const neverReconnects = (link: string, facts: Facts): boolean =>
+  callsOn(link, facts).some(
+    ({ after, reconnect }) => after.reset?.lasts?.calls_again === false || reconnect?.is_seen === false,
+  )
+
 /** Whether the caller was seen to open connection after connection for one call. */
 export const reconnectsOften = (link: string, facts: Facts): boolean =>
   callsOn(link, facts).some(({ after }) => (after.reset?.attempts ?? 0) > PAUSED_CALLS_MAX)

@@ -7,18 +7,29 @@ import { isBystander, usersOfLink } from '../facts/uses'
 import { judgedFault } from '../judged'
 import { aftermathIn, factsOf, stillFailing } from '../weaknesses/evidence'
 import { linkDuring } from './earlier'
-import type { EarlierResults, Experiment, Membership } from './experiment'
+import type { Blame, EarlierResults, Experiment, Membership } from './experiment'
 import { type CheckedMetric, checkOf } from './metrics'
 import { SUPERVISOR_MS } from './starts'
 
 export type Member = Experiment & { group: Membership }
 
-/** Returns the members that may explain a missed limit, and those that the run has not put to their test. */
-export function suspectsIn(report: Report, members: Member[], plan: Plan, seen: EarlierResults): Member[] {
+/**
+ * Returns the members that may explain a missed limit, and those that the run has not put to their test.
+ *
+ * @param blames what needs no further explanation
+ */
+export function suspectsIn(
+  report: Report,
+  members: Member[],
+  plan: Plan,
+  seen: EarlierResults,
+  blames: readonly Blame[] = [],
+): Member[] {
   const missed = report.expectations.filter(({ held }) => held === false)
   const blamed = missed.flatMap((symptom) => {
-    const own = suspectsOf(symptom, { report, members, plan, seen })
-    return own.length > 0 ? own : members
+    const causes = blames.filter(({ symptoms }) => symptoms.includes(symptom))
+    const own = suspectsOf(symptom, causes, { report, members, plan, seen })
+    return own.length > 0 || causes.length > 0 ? own : members
   })
   // A single point of failure is named only by a row without a finding.
   const entries = missed.length > 0 ? members.filter(({ demand }) => demand.kind === 'return') : []
@@ -35,11 +46,11 @@ interface Case {
   seen: EarlierResults
 }
 
-function suspectsOf(symptom: ExpectationResult, one: Case): Member[] {
+function suspectsOf(symptom: ExpectationResult, causes: readonly Blame[], one: Case): Member[] {
   const { report, members, plan } = one
   const { metric, link, op, places = [] } = symptom
   const onLinks = (isMeant: (own: string) => boolean): Member[] =>
-    members.filter(({ group }) => group.links.some(isMeant))
+    members.filter(({ group }) => group.links.some((own) => isMeant(own) && !causes.some((it) => it.link === own)))
   const services = places.map((place) => serviceOf(plan.cluster, place)?.name)
   switch (metric as CheckedMetric) {
     case 'connections':
@@ -56,12 +67,13 @@ function suspectsOf(symptom: ExpectationResult, one: Case): Member[] {
         ...members.filter(({ group, service }) => group.links.length === 0 && services.includes(service!)),
       ]
     case 'recovery.from_heal': {
-      const used = usedBy(
-        stillFailing(report).map(({ name }) => name),
-        one,
-      )
-      const broken = used.filter(({ group }) => group.links.some((own) => !worksAgain(own, report)))
-      return broken.length > 0 ? broken : used
+      const failing = stillFailing(report).map(({ name }) => name)
+      const used = usedBy(failing, one)
+      // A link that gets no work because of a blamed one may be broken too.
+      const broken = onLinks((own) => !worksAgain(own, report)).filter((member) => used.includes(member))
+      if (broken.length > 0 || causes.length === 0) return broken.length > 0 ? broken : used
+      const unexplained = failing.filter((name) => !causes.some(({ requests }) => requests.includes(name)))
+      return unexplained.length > 0 ? usedBy(unexplained, one) : []
     }
     default: {
       const used = usedBy([op ?? checkOf(symptom, report)?.each ?? []].flat(), one)

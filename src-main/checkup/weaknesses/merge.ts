@@ -1,6 +1,7 @@
 /** Makes one weakness of all parts with one cause, whether single requests or a load have shown them. */
 import { calleeOf, callerOf, restartedBy, victimOf } from '@shared/call-by-call/settings'
 import type { Weakness } from '@shared/checkup/weaknesses'
+import { message } from '@shared/languages/message'
 import { findingRank, type WeaknessKind } from '@shared/vocabulary/checkup'
 import { distinct } from './broken'
 import { hasId } from './known'
@@ -16,6 +17,8 @@ export interface Part {
     suspects: string[]
     /** several services were broken, and the run doesn't tell which of them matters */
     isVague: boolean
+    /** single requests have seen no timeout for any call on its link */
+    hasNoTimeout: boolean
     /** only for a violated check */
     data?: {
       /** those whose effects it checks; empty = it may be about any */
@@ -94,6 +97,17 @@ const isSameStandstill: Relation = (part, cause) => {
   return GIVES_UP.includes(a) && GIVES_UP.includes(b) && (isMoreExact(part, cause) || isOfWorker)
 }
 
+/** A caller that never gives up a call can't notice that its connection is dead. */
+const isSameWait: Relation = ({ weakness: { kind, link }, clues }, cause) =>
+  kind === 'dead-connections' && clues?.hasNoTimeout === true && cause.weakness.id === `long-wait:${link}`
+
+/** Without a check, a write that was lost while its service restarted shows only as a 404 for those who ask for it. */
+const isSameLoss: Relation = ({ weakness: { kind, service, error }, clues }, { weakness: { finding, retest } }) => {
+  if (kind !== 'forgets' || clues?.data || !error?.startsWith('404')) return false
+  if (finding !== 'lost-writes' || retest?.kind !== 'call-by-call') return false
+  return retest.faults.some((fault) => (restartedBy(fault) ?? calleeOf(fault.link)) === service)
+}
+
 /** A check misses or counts twice the effect of a request, and the search has found that with the same kind of fault. */
 const isSameDamage: Relation = ({ weakness, clues }, { weakness: cause }) => {
   const { retest } = cause
@@ -128,13 +142,14 @@ const isSpreading: Relation = (part, cause) =>
   shareRequest(part, cause) &&
   part.clues!.suspects.some((link) => cause.clues?.suspects.includes(link))
 
-const RELATIONS = [isSameOnLink, isSameStandstill, isSameDamage, isSameWrongAnswer, isSpreading]
+const RELATIONS = [isSameOnLink, isSameStandstill, isSameWait, isSameLoss, isSameDamage, isSameWrongAnswer, isSpreading]
 
 export const byRank = (a: Weakness, b: Weakness): number =>
   Number(b.confirmed) - Number(a.confirmed) || findingRank(a.finding) - findingRank(b.finding)
 
 /**
- * The worst confirmed part gives the symptom, and the most telling one with this id gives the words.
+ * The worst confirmed part gives the symptom, and the most telling one with this id gives the words. If that
+ * one is of another kind and tells only of a milder symptom, the words of the worst part follow.
  * @param causes the parts of all weaknesses by their ids, which no other one may claim
  */
 export function merged(id: string, causes: ReadonlyMap<string, readonly Part[]>): Weakness {
@@ -165,8 +180,13 @@ export function merged(id: string, causes: ReadonlyMap<string, readonly Part[]>)
     .flatMap(({ weakness }) => weakness.retest ?? [])
     .filter(({ kind }, at, each) => kind !== quoted.retest?.kind && each.findIndex((one) => one.kind === kind) === at)
   const { other_ids: _others, ...rest } = quoted
+  const worse = all.filter((one) => one.kind !== quoted.kind && byRank(one, quoted) < 0).slice(0, 1)
+  const { sentences } = message.grammar
+  const advice = [quoted, ...worse].flatMap((one) => one.advice ?? [])
   return {
     ...{ ...rest, finding, confirmed, requests: distinct(equal.flatMap(({ requests }) => requests)) },
+    ...(worse.length > 0 && { sentence: sentences([quoted, ...worse].map(({ sentence }) => sentence)) }),
+    ...(advice.length > 1 && { advice: sentences(advice) }),
     shown_by: [...new Map(shown.map((one) => [`${one.row} ${one.finding}`, one])).values()],
     ...(otherIds.length > 0 && { other_ids: otherIds }),
     ...(logged && { logged }),

@@ -8,7 +8,9 @@ import { serviceOf } from '@shared/plan/topology/services'
 import { remedyFor } from '@shared/result/opening/remedies'
 import { isProof } from '@shared/run/evidence'
 import { endsOf } from '@shared/run/figures/impact'
-import type { ExpectationResult } from '@shared/run/report'
+import type { ExpectationResult, Report } from '@shared/run/report'
+import type { Basis, Blame, Experiment } from '../experiments/experiment'
+import { timeoutMsOn } from '../experiments/measured'
 import { checkOf, findingOf } from '../experiments/metrics'
 import { type Count, countsOf, isConfirmed, isFresh, isOnRecord, missedFor } from '../findings'
 import { caveatOf, type ExperimentRuns } from '../rows'
@@ -49,6 +51,19 @@ export function partsOf(attempt: ExperimentRuns, known: readonly Weakness[]): Pa
         for (const it of [...symptoms, ...following]) open.delete(keyOf(it))
       return all.map((found) => partOf(found, one, context))
     }),
+  )
+}
+
+/** Returns the links at which the detectors place the causes of what one run has missed. */
+export function blamedIn(report: Report, experiment: Experiment, basis: Basis): Blame[] {
+  const missed = report.expectations.filter(({ held }) => held === false)
+  if (missed.length === 0) return []
+  const origins = new Map(missed.flatMap((one) => byService(one, basis.plan).map((symptom) => [symptom, one] as const)))
+  const one = { experiment, basis, report, broken: brokenBy(experiment, basis.plan), symptoms: [...origins.keys()] }
+  return DETECTORS.flatMap((detect) => detect(one)).flatMap(({ link, symptoms, victims = [] }) =>
+    link
+      ? { link, symptoms: symptoms.flatMap((it) => origins.get(it) ?? []), requests: victims.map(({ name }) => name) }
+      : [],
   )
 }
 
@@ -128,7 +143,10 @@ function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt,
       ...(isRepeatable && { retest: { kind: 'load', experiment: experiment.id } }),
     },
     weight: caveat ? -1 : (found.weight ?? 0),
-    clues: { suspects, isVague: !found.link && calleesOf(broken.links).length > 1, ...dataClues(own, one) },
+    clues: {
+      ...{ suspects, isVague: !found.link && calleesOf(broken.links).length > 1, ...dataClues(own, one) },
+      hasNoTimeout: found.link !== undefined && timeoutMsOn(found.link, one.basis) === Infinity,
+    },
   }
 }
 

@@ -31,11 +31,20 @@ export function diagnosisOf(
   }
 }
 
-/** Whether other attempts have confirmed each weakness that this one shows, with a symptom that is at least as bad. */
-export function isConfirmedElsewhere(attempt: ExperimentRuns, all: readonly ExperimentRuns[]): boolean {
+/**
+ * Whether each weakness that an attempt shows has been confirmed elsewhere, with a symptom that is at least as bad.
+ *
+ * @param all the attempts that count
+ * @param known the weaknesses of single requests that count
+ */
+export function isConfirmedElsewhere(
+  attempt: ExperimentRuns,
+  all: readonly ExperimentRuns[],
+  known: readonly Weakness[] = [],
+): boolean {
   const own = partsOf(attempt, [])
   if (own.length === 0) return false
-  const others = all.flatMap((other) => (other === attempt ? [] : partsOf(other, [])))
+  const others = [...known.map(ofKnown), ...all.flatMap((other) => (other === attempt ? [] : partsOf(other, [])))]
   const causes = [...byCause([...others, ...own]).values()]
   return own.every((part) =>
     causes

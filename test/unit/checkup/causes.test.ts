@@ -296,6 +296,21 @@ describe('a cause that two sources show', () => {
     ['before the exit', violated('payments-down', 1_000), searched('lost-writes', 'lost-call', PAYING)],
   ])('is not assumed for a loss %s', (_, trial, found) => expect(idsOf([trial], [found])).toHaveLength(2))
 
+  it.each([
+    [404, RESTART, 1],
+    [404, searched('lost-writes', 'lost-call', PAYING), 1],
+    [404, searched('lost-writes', 'lost-call', CACHING), 2],
+    [401, RESTART, 2],
+  ])('takes a %d after a restart for the loss of a write to that service: %#', (status, found, entries) => {
+    const requests = { order: failed(`${status}`, status) }
+    const by_request = [{ name: 'order', errors: [{ error: `${status}`, status, requests: 45 }] }]
+    const facts = [exit('payments', { by_lab: true, back_ms: 4_000 })]
+    const trial = stuck(facts, requests, { of: 'payments-deploy', more: { by_request } as Report })
+    const weaknesses = diagnosed([trial], [found])
+    expect(weaknesses.flatMap(({ id, other_ids = [] }) => [id, ...other_ids])).toContain('forgets:payments')
+    expect(weaknesses).toHaveLength(entries)
+  })
+
   it('is one wrong answer for the facts, the search and a load', () => {
     const wrong = { finding: 'wrong-answers' } as const
     const found = {

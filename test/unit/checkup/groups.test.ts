@@ -64,6 +64,71 @@ describe('a finding of a group', () => {
   })
 })
 
+describe('a group whose records name the links of several members', () => {
+  const silence = (called: string) =>
+    ({ kind: 'stopped-calling', service: 'api', called, at_ms: 3_400, again_ms: null, waiting: 9 }) as const
+  const waitingFor = (...services: string[]): Drawn => {
+    const [look, save] = ['look', 'save'].map((name) => stuck(GROUP, name)) as [Drawn, Drawn]
+    const [after] = look.more!.aftermath!
+    const aftermath = [{ ...after, requests: [...after!.requests, ...save.more!.aftermath![0]!.requests] }]
+    return { ...look, more: { aftermath, service_facts: [{ facts: services.map(silence) }] } as Report }
+  }
+
+  it('confirms them all with one more run of its own', async () => {
+    const { ran, row, result } = await checked({ [GROUP]: waitingFor('db', 'cache') })
+    expect(ran(/dead-connections/)).toEqual([GROUP, GROUP])
+    expect(row(GROUP)).toMatchObject({ finding: 'no-recovery', confirmed: true })
+    expect(result.weaknesses!.map(({ id, confirmed }) => [id, confirmed])).toEqual([
+      ['dead-connections:api->cache', true],
+      ['dead-connections:api->db', true],
+    ])
+  })
+
+  it('leaves them to the members if it names only one', async () => {
+    const { ran } = await checked({ [GROUP]: waitingFor('db') })
+    expect(ran(/dead-connections/).slice(0, 3)).toEqual([GROUP, 'db-dead-connections', MEMBER])
+  })
+
+  it('gives a link without a timeout one entry, which tells of both symptoms', async () => {
+    const { result } = await checked({ [GROUP]: waitingFor('db', 'cache') }, { calls: { 'api->db': waiting(null) } })
+    expect(result.weaknesses!.map(({ id }) => id).sort()).toEqual(['dead-connections:api->cache', 'long-wait:api->db'])
+    const merged = result.weaknesses!.find(({ kind }) => kind === 'long-wait')!
+    expect(merged).toMatchObject({ finding: 'no-recovery', confirmed: true })
+    expect(merged.other_ids).toContain('dead-connections:api->db')
+    expect(`${merged.sentence}`).toMatch(/still waiting for db.*9 earlier calls/)
+    expect(`${merged.advice}`).toMatch(/deadline.*keepalive/)
+  })
+})
+
+it('the only member of a group takes its turn, before the deployments', async () => {
+  const { ran } = await checked({})
+  expect(ran(/payments-failing|deploy/)[0]).toBe('payments-failing')
+})
+
+describe('a caller that single requests have shown not to reconnect', () => {
+  const lasts = { watched_ms: 8_000, calls_again: false, user: { got: 'error', status: 500, after_ms: 5 } }
+  const shown = {
+    calls: { 'api->db': { after: { reset: { attempts: 1, fallbacks: [], lasts } } } },
+  } as unknown as Shown
+  const SPIKE = 'spike'
+  const silence = { kind: 'stopped-calling', service: 'api', called: 'db', at_ms: 3_400, again_ms: null }
+  const again = stuck(SPIKE, 'save')
+  const drawn = { [SPIKE]: { ...again, more: { ...again.more, service_facts: [{ facts: [silence] }] } as Report } }
+
+  it('is not tried with dead connections', async () =>
+    expect((await checked({}, shown)).ran(/dead-connections/)).toEqual([MEMBER]))
+
+  it.each([
+    [[], 1],
+    [['timeouts', SPIKE], 2],
+  ])('with --only %j, gets %d runs of a load that shows the same', async (only, runs) => {
+    const { ran, result } = await checked(drawn, shown, { only })
+    expect(ran(/^spike$/)).toHaveLength(runs)
+    expect(result.weaknesses).toMatchObject([{ id: 'never-calls-again:api->db', confirmed: true }])
+    expect(result.answer).toBe('failed')
+  })
+})
+
 it('all members run if their group could not be judged', async () => {
   const { ran } = await checked({ [GROUP]: { notShown: 'it was weaker' } })
   expect(ran(/^(db|cache)-dead-connections/)).toEqual(['db-dead-connections', MEMBER])

@@ -61,6 +61,12 @@ export function afterFault(
   const start = isPlain(experiment)
     ? [say.backBut(experiment.service, ms, what)]
     : [situationOf(one), say.backBut(null, ms, what)]
-  const seen = [...start, ...describeAftermath(symptoms, one, victims), ...newLineOf(service, report)]
+  // A line of its log may be about any of its links that were broken.
+  const isOnlyLink = one.broken.links.every((other) => other === link || endsOf(other)[0] !== service)
+  const seen = [
+    ...start,
+    ...describeAftermath(symptoms, one, victims),
+    ...(isOnlyLink ? newLineOf(service, report) : []),
+  ]
   return { place: link, link, service, symptoms, victims, seen, weight: Number(isPlain(experiment)) }
 }
