@@ -1,12 +1,13 @@
 /** Reads from the run of a group which of its members have to run by themselves. */
 import type { Plan } from '@shared/plan/plan'
-import { serviceOf } from '@shared/plan/topology/services'
+import { linkNames, serviceOf } from '@shared/plan/topology/services'
 import { endsOf } from '@shared/run/figures/impact'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { isBystander, usersOfLink } from '../facts/uses'
 import { judgedFault } from '../judged'
+import { linksTowards } from '../paths'
 import { aftermathIn, factsOf, stillFailing } from '../weaknesses/evidence'
-import { linkDuring } from './earlier'
+import { inUse, linkDuring } from './earlier'
 import type { Blame, EarlierResults, Experiment, Membership } from './experiment'
 import { type CheckedMetric, checkOf } from './metrics'
 import { SUPERVISOR_MS } from './starts'
@@ -70,7 +71,9 @@ function suspectsOf(symptom: ExpectationResult, causes: readonly Blame[], one: C
       const failing = stillFailing(report).map(({ name }) => name)
       const used = usedBy(failing, one)
       // A link that gets no work because of a blamed one may be broken too.
-      const broken = onLinks((own) => !worksAgain(own, report)).filter((member) => used.includes(member))
+      const broken = onLinks((own) => !worksAgain(own, report) && !passesErrorsOn(own, one)).filter((member) =>
+        used.includes(member),
+      )
       if (broken.length > 0 || causes.length === 0) return broken.length > 0 ? broken : used
       const unexplained = failing.filter((name) => !causes.some(({ requests }) => requests.includes(name)))
       return unexplained.length > 0 ? usedBy(unexplained, one) : []
@@ -101,6 +104,14 @@ function worksAgain(link: string, report: Report): boolean {
   const after = aftermathIn(report)?.links.find((one) => one.link === link)
   if (after === undefined || after.received_bytes === 0 || after.errors) return false
   return after.calls === undefined || 2 * ((after.failed ?? 0) + after.given_up) < after.calls
+}
+
+/** Whether all calls on a link get answers, and a broken link further down explains that these are errors. */
+function passesErrorsOn(link: string, { report, plan, seen }: Case): boolean {
+  const own = aftermathIn(report)?.links.find((one) => one.link === link)
+  if (!own?.received_bytes || own.unanswered || own.given_up > 0) return false
+  const below = linkNames(plan.cluster).filter((other) => linksTowards(endsOf(other)[0], plan).includes(link))
+  return inUse(below, seen).some((other) => !worksAgain(other, report))
 }
 
 const staysSilent = (link: string, report: Report): boolean =>

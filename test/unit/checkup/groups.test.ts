@@ -43,6 +43,19 @@ describe('a finding of a group', () => {
     expect(result.weaknesses!.map(({ shown_by }) => shown_by.map((one) => one.row))).toEqual([[MEMBER]])
   })
 
+  it('is not looked for on a link that only passes on the errors of one further down', async () => {
+    const { more, ...rest } = stuck(GROUP, 'look')
+    const links = [
+      { link: 'edge->api', calls: 45, failed: 45, given_up: 0, received_bytes: 900 },
+      { link: 'api->cache', calls: 0, failed: 0, given_up: 0, received_bytes: 0 },
+    ]
+    const group = { ...rest, more: { aftermath: [{ ...more!.aftermath![0], links }] } as Report }
+    const shown = { calls: { 'edge->api': waiting(null) } }
+    const { ran, row } = await checked({ [GROUP]: group, [MEMBER]: stuck(MEMBER, 'look') }, shown)
+    expect(row(GROUP).target).toContain('edge->api')
+    expect(ran(/dead-connections/)).toEqual([GROUP, MEMBER])
+  })
+
   it('stays its own if no member shows it', async () => {
     const { ran, row } = await checked({ [GROUP]: stuck(GROUP, 'look') })
     expect(ran(/dead-connections/)).toEqual([GROUP, MEMBER, GROUP])
