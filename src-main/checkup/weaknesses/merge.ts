@@ -93,6 +93,8 @@ const isSameStandstill: Relation = (part, cause) => {
   const [a, b] = [part.weakness.kind, cause.weakness.kind]
   if (!isSuspect(part, cause)) return false
   if (a === 'no-recovery') return LASTING.includes(b) && isMoreExact(part, cause)
+  // A caller that doesn't even get over a failed call can't replace a dead connection.
+  if (a === 'dead-connections') return GIVES_UP.includes(b) && isKnown(cause)
   const isOfWorker = b === 'stuck-worker' && a !== b && cause.clues?.isVague === false
   return GIVES_UP.includes(a) && GIVES_UP.includes(b) && (isMoreExact(part, cause) || isOfWorker)
 }

@@ -245,6 +245,14 @@ describe('a cause that two sources show', () => {
     expect(idsOf([trial], [known('never-calls-again:orders->stock', 'orders->stock')])).toHaveLength(2)
   })
 
+  it('is one caller that stops calling, also if its connections have died', () => {
+    const of = [{ fault: 'dead-connections', target: PAYING }]
+    const trial = stuck([silence(PAYING, { waiting: 9 })], { order: UNANSWERED }, { of })
+    expect(diagnosed([trial], [known(`blocked:${PAYING}`, PAYING)])).toMatchObject([
+      { id: `blocked:${PAYING}`, other_ids: [`dead-connections:${PAYING}`] },
+    ])
+  })
+
   const searched = (kind: 'lost-writes' | 'done-twice', fault: string, link: string, request = 'order') =>
     known(`${kind}:${request}:${link}:${fault}`, link, {
       ...{ finding: kind, requests: [request] },
