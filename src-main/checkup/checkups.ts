@@ -103,6 +103,7 @@ export function checkupStudy(examined: Examined, remedies: Remedy[], request: Ch
   const name = descriptionFor(plan, examined.systems)?.name ?? subject.system
   return new RunStudy(design, {
     ...request,
+    weaknessesIn: design.weaknessesIn,
     // The code has changed since, so a recheck continues nothing. With its own title, nothing continues it either.
     ...(subject.again ? { title: texts.recheck.title(name), isNew: true } : { title: plan.title }),
     planText: `${text}${SUBJECT_KEY}: ${JSON.stringify(subject)}\n`,

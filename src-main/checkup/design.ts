@@ -4,10 +4,12 @@ import type { Checkup } from '@shared/checkup/checkup'
 import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
+import type { Timeouts } from '@shared/timeouts/timeouts'
 import { needsOf } from './base-plan'
 import { batteryOf } from './battery'
 import { CONTROL } from './experiments/control'
 import { type Experiment, missingIn } from './experiments/experiment'
+import { earlyWeaknesses } from './facts/result'
 import { withLimitsOfLogins } from './logins'
 import { wantedBy } from './order'
 import { type TimeEstimate, paceOf } from './pace'
@@ -68,6 +70,9 @@ export class CheckupDesign implements Design<Checkup> {
     const state = this.stateOf(soFar)
     return resultOf(state, this.examined, header, this.writer.forPeople)
   }
+
+  /** Returns what is certain while the run `timeouts` goes on. */
+  readonly weaknessesIn = (soFar: Timeouts) => earlyWeaknesses(soFar, this.latest!.state.basis)
 
   /** Whether the description says that a request needs the service which an experiment takes away. */
   private readonly mayFail = (request: string, id?: string): boolean => {

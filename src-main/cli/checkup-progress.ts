@@ -21,23 +21,27 @@ function soFar(checkup: Checkup): string {
   return count === 0 ? '' : progress.soFar(count)
 }
 
+const newsKey = (id: string, isConfirmed: boolean): string => `${id} ${isConfirmed}`
+
 /** A weakness is told when it first shows, and again when it is confirmed. */
 function newsOf(checkup: Checkup): News[] {
   return listedIn(checkup).map(({ id, title, confirmed, accepted }) => {
     const name =
       accepted === undefined ? translated(title) : texts.grammar.noted(translated(title), weakness.isAccepted)
-    return { key: `${id} ${confirmed}`, line: (confirmed ? progress.found : progress.suspected)(name) }
+    return { key: newsKey(id, confirmed), line: (confirmed ? progress.found : progress.suspected)(name) }
   })
 }
 
-/** The runs without a load take long, so they say what they try. Call by call has its findings before it ends. */
-function liveNewsOf({ capabilities, callByCall }: LiveFrame): string[] {
-  if (capabilities.includes('timeouts')) return [progress.timeouts]
+/** The runs without a load take long, so they say what they try. They have findings before they end. */
+function liveNewsOf({ capabilities, callByCall, weaknesses = [] }: LiveFrame): News[] {
+  const told = (line: string, key = line): News => ({ key, line })
+  const early = weaknesses.map(({ id, title }) => told(progress.found(translated(title)), newsKey(id, true)))
+  if (capabilities.includes('timeouts')) return [told(progress.timeouts), ...early]
   if (!capabilities.includes('call-by-call')) return []
   const titles = (callByCall?.findings ?? []).map(({ headline, condition }) =>
     texts.checkupCalls.title(translated(headline), translated(condition)),
   )
-  return [progress.search, ...titles.map(progress.found)]
+  return [progress.search, ...titles.map(progress.found)].map((line) => told(line))
 }
 
 function lineOf(run: StudyRun, number: number, of: number): string {

@@ -32,7 +32,7 @@ interface Display<Result> {
   detail?: (result: Result) => string
   news?: (result: Result) => News[]
   /** lines about the run in progress. Each is printed once, and not again as news */
-  live?: (frame: LiveFrame) => string[]
+  live?: (frame: LiveFrame) => News[]
   /** the line for a run that has ended; by default, its verdict */
   ended?: (run: StudyRun, number: number, of: number) => string
 }
@@ -51,8 +51,9 @@ export async function performStudy<Result extends object>(
   const study: Study<Result> = create({
     ...progress.listener,
     onFrame(frame) {
-      for (const line of live?.(frame) ?? []) {
-        if (!toldLive.has(line)) progress.line(line)
+      for (const { key, line } of live?.(frame) ?? []) {
+        if (!told.has(key)) progress.line(line)
+        told.add(key)
         toldLive.add(line)
       }
       progress.listener.onFrame(frame)

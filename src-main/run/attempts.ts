@@ -4,26 +4,23 @@ import { judgeEffects } from '../call-by-call/search/judge'
 import { Explorer } from '../call-by-call/attempts/explorer'
 import type { Experiment, ExperimentContext } from './experiment'
 import type { AttemptProgress } from './journal'
+import { sparingly } from './judging'
 import type { Step } from './steps'
-
-/** Judging takes longer with each attempt, so it gets at most this share of the time. */
-const JUDGING_SHARE = 0.05
 
 export function attemptsStep(context: ExperimentContext, { cluster, linkUse }: Experiment): Step {
   const { plan, clock, halt, journal, recorder, source } = context
   let explorer: Explorer | null = null
   let all: readonly Attempt[] = []
   let judged: Omit<AttemptProgress, 'attempts'> = { faultsHit: 0, findings: [], questions: 0 }
-  let nextJudgedMs = 0
   let areLinksChecked = false
 
+  const judge = sparingly(() => {
+    const { faults_hit: faultsHit, findings, questions = [] } = judgeEffects(plan, all)
+    judged = { faultsHit, findings, questions: questions.length }
+  })
+
   const show = (isLast: boolean): void => {
-    const beganMs = performance.now()
-    if (isLast || beganMs >= nextJudgedMs) {
-      const { faults_hit: faultsHit, findings, questions = [] } = judgeEffects(plan, all)
-      judged = { faultsHit, findings, questions: questions.length }
-      nextJudgedMs = beganMs + (performance.now() - beganMs) / JUDGING_SHARE
-    }
+    judge(isLast)
     journal.progress({ attempts: all.length, ...judged })
   }
 

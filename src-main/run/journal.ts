@@ -4,6 +4,7 @@ import type { Text } from '@shared/languages/text'
 import { sentenceOf } from '@shared/result/words/events'
 import type { EffectFinding } from '@shared/call-by-call/effects'
 import type { RunEvent } from '@shared/run/records/event'
+import type { Timeouts } from '@shared/timeouts/timeouts'
 import type { Phase } from '@shared/vocabulary/runs'
 import type { RunClock } from '../lab/processes/clock'
 import { type LiveSource, LiveView } from './live'
@@ -17,6 +18,8 @@ export interface JournalListener {
   onStep?: (step: Text) => void
   /** after each attempt of a run that goes call by call */
   onAttempt?: (progress: AttemptProgress) => void
+  /** concludes from timeouts that are still being measured; absent = they are judged only at the end */
+  weaknessesIn?: (soFar: Timeouts) => LiveFrame['weaknesses']
 }
 
 export interface AttemptProgress {
@@ -99,6 +102,11 @@ export class Journal {
     const findings = progress.findings.map(({ id, headline, condition }) => ({ id, headline, condition }))
     this.source.callByCall = { ...progress, findings }
     this.listener.onAttempt?.(progress)
+  }
+
+  /** @param judge is called only if the listener concludes from it */
+  measured(judge: () => Timeouts): void {
+    this.source.weaknesses = this.listener.weaknessesIn?.(judge())
   }
 
   frame(ended: LiveFrame['ended']): void {

@@ -52,6 +52,7 @@ export interface LiveSource {
   /** a drill: the view shows only what an operator could observe, so neither faults nor phases */
   isDrill: boolean
   callByCall?: LiveFrame['callByCall']
+  weaknesses?: LiveFrame['weaknesses']
 }
 
 type State = LiveFrame['state']
@@ -159,6 +160,7 @@ export class LiveView {
       log: this.log.splice(0, LOG_LINES_A_FRAME),
       drill: null,
       ...(source.callByCall && { callByCall: source.callByCall }),
+      ...(source.weaknesses && { weaknesses: source.weaknesses }),
       ended,
     }
   }

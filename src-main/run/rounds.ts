@@ -1,9 +1,11 @@
 /** The step of a run that measures timeouts. It takes the place of the load, and records each round. */
 import { settingsMatching, trialValues } from '@shared/plan/timeout-settings'
 import { withPlace } from '../applications/loading/user-files'
+import { judgeTimeouts } from '../timeouts/analysis/judge'
 import { Bench } from '../timeouts/rounds/bench'
 import { Measurement } from '../timeouts/rounds/measurement'
 import type { Experiment, ExperimentContext } from './experiment'
+import { sparingly } from './judging'
 import type { Step } from './steps'
 
 export function roundsStep(context: ExperimentContext, { cluster, linkUse }: Experiment): Step {
@@ -19,6 +21,7 @@ export function roundsStep(context: ExperimentContext, { cluster, linkUse }: Exp
       step: (what) => journal.step(what),
       note: (text) => journal.note('warning', text),
       round: (round) => recorder.add('rounds', [round]),
+      saved: sparingly(() => journal.measured(() => judgeTimeouts(plan, bench!.rounds, undefined))),
     })
     void halt.halted.then(() => bench?.close())
     await new Measurement(bench, {

@@ -228,6 +228,8 @@ export const liveFrame = z.object({
       questions: z.number(),
     })
     .optional(),
+  /** only while a check-up measures timeouts: the weaknesses that are certain so far */
+  weaknesses: z.array(z.object({ id: z.string(), title: textSchema })).optional(),
   /** absent unless the run is one of a repeat: the runs that have ended, and the time until all have */
   repeat: z
     .object({

@@ -42,6 +42,8 @@ export interface LinkTimeouts extends UnreadFields {
   /** the most among its calls; null = they could not be counted, or the protocol has no such failure */
   attempts: Record<FailureKind, number | null>
   idle?: IdleConnections
+  /** only with `ask: failures`: the caller has exited when its idle connections were closed */
+  exits_when_closed?: true
   /** each route of an application; for a store, a read and a write */
   calls: CallTimeouts[]
 }
@@ -184,6 +186,8 @@ export interface LastingDamage {
   calls_again: boolean
   /** the code with which that call failed, such as `25P02`; absent = it didn't fail, or has no code */
   error?: string
+  /** the restart didn't help a read with the same values, so a store has kept the failure. `user` is from after it */
+  outlasts_restart?: true
 }
 
 /** What the user of a request gets while every call on one link fails. */
@@ -194,6 +198,8 @@ export interface LinkUse {
   after: Partial<Record<FailureKind, UserOutcome>>
   /** only the first request after a start, or the first one with a key, uses the link */
   is_cached?: true
+  /** the link to a store of keys. The request uses this link only after a miss there, and then fills the store */
+  cached_in?: string
   /** the answer to the user doesn't wait for the link, as with the work of a queue */
   is_late?: true
 }

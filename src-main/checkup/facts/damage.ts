@@ -27,28 +27,31 @@ import {
 const { title } = message.weaknesses
 const say = message.checkupFacts
 
-/** A process exits when a call fails. One further out has met the failure on its own link, so that is blamed. */
+/** A process exits when a call fails, or when an idle connection is closed. One further out has met the failure on its own link, so that is blamed. */
 export function findExits(facts: Facts, subject: Subject): Fact[] {
   const { link, request, waits } = subject.call
   const exits = [
     ...reactionsOf(subject).flatMap(({ kind, exited = [] }) => exited.map((service) => ({ kind, service }))),
     ...(waits.stall?.seen === 'exited' ? [{ kind: 'stall' as const, service: subject.caller }] : []),
+    ...(subject.link.exits_when_closed ? [{ kind: 'closed' as const, service: subject.caller }] : []),
   ]
   const isRestarted = (service: string): boolean => facts.timeouts.restarted_by_policy?.includes(service) ?? false
   // Exiting is how many workers reconnect, and no user meets the pause.
   const harmful = exits.filter(({ service }) => !isRestarted(service) || !isWorker(service, facts.basis.plan))
   return harmful.map(({ kind, service }): Fact => {
     const own = [link, ...outerLinks(facts, request, link)].find((one) => callerOf(one) === service) ?? link
+    const fault = kind === 'closed' ? say.idleClosed(calleeOf(link)) : faultClause(kind, link, subject)
     return {
       kind: 'died',
       place: `${service}->${calleeOf(own)}`,
       otherIds: [`died:${service}->${calleeOf(link)}`],
       finding: isRestarted(service) ? 'degraded' : 'no-recovery',
       title: title.died(service, calleeOf(own)),
-      seen: [say.when(faultClause(kind, link, subject), say.exited(service))],
+      seen: [say.when(fault, say.exited(service))],
       requests: requestsOf(facts, subject),
       link: own,
-      fault: { link, kind },
+      fault: { link, kind: kind === 'closed' ? 'reset' : kind },
+      ...(kind === 'closed' && { underLoad: `${calleeOf(link)}-down` }),
     }
   })
 }
@@ -74,7 +77,7 @@ export function findLastingDamage(facts: Facts, subject: Subject): Fact[] {
     const [kind, ownTitle] = nameOfDamage(facts, own, reaction, lasts)
     const [caller, called] = endsOf(own)
     const why = lasts.calls_again ? lasts.error && say.stillError(called, lasts.error) : say.noCall(caller, called)
-    const after = say.lasts(
+    const after = (lasts.outlasts_restart ? say.outlastsRestart : say.lasts)(
       faultClause(faultKind, link, subject),
       roughMs(lasts.watched_ms),
       userClause(request!, lasts.user),
@@ -86,7 +89,8 @@ export function findLastingDamage(facts: Facts, subject: Subject): Fact[] {
         otherIds: lasts.calls_again ? [`${kind}:${link}`, `no-recovery:${calleeOf(link)}`] : idsOfStandstill(link),
         finding: 'no-recovery',
         title: ownTitle,
-        seen: [after, ...(why ? [why] : [])],
+        seen: [after, ...(why && !lasts.outlasts_restart ? [why] : [])],
+        ...(lasts.outlasts_restart && { advice: say.cacheNoFailures }),
         told: request!,
         requests: requestsOf(facts, subject),
         link: own,
@@ -106,10 +110,11 @@ function nameOfDamage(
   { basis }: Facts,
   link: string,
   { kind }: KindOfReaction,
-  { calls_again: callsAgain, error, user }: LastingDamage,
+  { calls_again: callsAgain, error, user, outlasts_restart: isStored }: LastingDamage,
 ): [WeaknessKind, Message] {
   const ends = endsOf(link)
   const isWaiting = user.got === 'none' || user.after_ms >= WAIT_MS_MIN
+  if (isStored) return ['never-calls-again', say.title.cachesFailure(...ends)]
   if (error === IN_FAILED_TRANSACTION) return ['aborted-transaction', title.abortedTransaction(...ends)]
   if (callsAgain && kind === 'silence' && !error) return ['dead-connections', title.deadConnections(...ends)]
   if (callsAgain) return ['no-recovery', say.title.noRecovery(...ends)]

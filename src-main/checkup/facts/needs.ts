@@ -136,14 +136,16 @@ const REASONS: ((facts: Facts, request: string, link: string) => Reason | undefi
     return survival && { sentence: tellOutcome(survival), link, isCertain: true }
   },
 
-  /** A read looks into a store of keys, and only the first one goes on to another service. */
+  /** A read looks into a store of keys, and goes on to another service only after a miss. */
   (facts, request, link) => {
     if (traitsOn(facts, link).dataIn !== 'keys' || !isRead(facts, request)) return undefined
     const isCached = (one: string): boolean =>
       facts.timeouts.uses?.some((use) => use.request === request && use.link === one && use.is_cached) ?? false
     const calls = usualCalls(facts, request).filter((one) => callerOf(one.link) === callerOf(link))
-    const origin = calls.slice(calls.findIndex((one) => one.link === link) + 1).at(0)?.link
-    if (origin === undefined || !isCached(origin)) return undefined
+    const next = calls.slice(calls.findIndex((one) => one.link === link) + 1).at(0)?.link
+    const saved = facts.timeouts.uses?.find((use) => use.request === request && use.cached_in === link)?.link
+    const origin = saved ?? (next !== undefined && isCached(next) ? next : undefined)
+    if (origin === undefined) return undefined
     const sentence = say.needless.isCache(calleeOf(link), calleeOf(origin))
     return { sentence, link, isCertain: false, evidence: { links: [origin] } }
   },

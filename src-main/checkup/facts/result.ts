@@ -28,18 +28,11 @@ export interface FactsResult {
   needs?: Record<string, string[]>
 }
 
+/** What these find needs no later question to be certain. */
+const EARLY_RULES = [findExits, findLostConnections, findLastingDamage, findMissingTimeouts]
+
 /** Each looks at one call, and none depends on what another has found. */
-const RULES = [
-  findExits,
-  findLostConnections,
-  findLastingDamage,
-  findMissingTimeouts,
-  findPartialTimeouts,
-  findInnerTimeouts,
-  findLongWaits,
-  findStorms,
-  findEarlyRetries,
-]
+const RULES = [...EARLY_RULES, findPartialTimeouts, findInnerTimeouts, findLongWaits, findStorms, findEarlyRetries]
 
 /** @param report of a usable run with `timeouts` */
 export function resultOfFacts(report: Report, basis: Basis): FactsResult {
@@ -63,15 +56,30 @@ export function resultOfFacts(report: Report, basis: Basis): FactsResult {
   }
 }
 
+/** Returns the weaknesses that are certain although the measurement goes on, without those that are expected or accepted. */
+export function earlyWeaknesses(soFar: Timeouts, basis: Basis): Pick<Weakness, 'id' | 'title'>[] {
+  // Only the judged run knows whether a policy restarts a worker, which makes its exit harmless.
+  const facts = factsIn({ ...soFar, restarted_by_policy: basis.plan.cluster.services.map(({ name }) => name) }, basis)
+  const found = [...EARLY_RULES, findStorms].flatMap((find) => facts.subjects.flatMap((one) => find(facts, one)))
+  const accepted = basis.description?.accepted.map(({ weakness }) => weakness) ?? []
+  return [...Map.groupBy(found, idOf)].flatMap(([id, alike]) => {
+    const { title, isExpected } = quotedOf(alike)
+    const isAccepted = [id, ...alike.flatMap(otherIdsOf)].some((one) => accepted.includes(one))
+    return isExpected || isAccepted ? [] : { id, title }
+  })
+}
+
 const idOf = ({ kind, place }: Fact): string => `${kind}:${place}`
 
 /** A discovery is quoted before what is expected, and a fault on the blamed link before one further in. */
 const rankOf = ({ isExpected, link, fault }: Fact): number =>
   2 * Number(isExpected ?? false) + Number(link !== fault.link)
 
+const quotedOf = (alike: readonly Fact[]): Fact => alike.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!
+
 /** @param ids those of all weaknesses, which no other one may claim */
 function weaknessOf(facts: Facts, alike: Fact[], ids: string[], run: string): { weakness: Weakness; row: CheckupRow } {
-  const quoted = alike.toSorted((a, b) => rankOf(a) - rankOf(b))[0]!
+  const quoted = quotedOf(alike)
   const { kind, title, link, fault, isExpected } = quoted
   const id = idOf(quoted)
   const equal = alike.filter((one) => isExpected || !one.isExpected)

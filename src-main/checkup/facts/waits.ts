@@ -34,7 +34,7 @@ const [SENSIBLE_MS, SENSIBLE_WHOLE_MS] = [5_000, 20_000]
 /** A caller has no timeout for an answer, or none that ended its wait. */
 export function findMissingTimeouts(facts: Facts, subject: Subject): Fact[] {
   const flag = flagOf('no-timeout', subject)
-  if (!flag || !holdsUpWork(subject)) return []
+  if (!flag || !holdsUpWork(subject) || mayGiveUpUnseen(subject)) return []
   const { link, request, waits, after, is_late: isLate } = subject.call
   const user = isLate ? undefined : after.silence?.user
   const { watched_ms: watchedMs } = waits.answer!
@@ -53,6 +53,14 @@ export function findMissingTimeouts(facts: Facts, subject: Subject): Fact[] {
     },
   ]
 }
+
+/**
+ * Another call on the link was given up with its connection left open, so only the caller's answer showed that. The outer
+ * caller of this one leaves before that time, and so gets no such answer.
+ */
+const mayGiveUpUnseen = ({ link, outer }: Subject): boolean =>
+  outer !== null &&
+  link.calls.some(({ waits: { answer } }) => answer?.seen === 'went-on' && !isLonger(outer.timeoutMs, answer.ms!))
 
 const hasHung = ({ basis }: Facts, { after_ms }: UserOutcome): boolean =>
   isLonger(after_ms, promisesOf(basis.description).waitsMs)

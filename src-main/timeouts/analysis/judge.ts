@@ -90,9 +90,18 @@ function measureLink(
     }),
     attempts: Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, mostAfter(kind)])) as LinkTimeouts['attempts'],
     ...(idle && { idle }),
+    ...(isBrief && exitsWhenClosed(link, survey).includes(callerOf(link)) && { exits_when_closed: true }),
     calls: [...calls, ...damageOnLink(survey, link, calls)],
   }
 }
+
+/** Returns the services that have exited when the lab closed the idle connections of a link, to let a new one hang. */
+const exitsWhenClosed = (link: string, { asked }: Survey): string[] =>
+  asked.flatMap(({ sending: { question }, exits, hits }) =>
+    question!.kind === 'connect' && question!.target.link === link && hits.length === 0
+      ? exits.map(({ service }) => service)
+      : [],
+  )
 
 const showsOwnWait = ({ waits, no_wait }: CallTimeouts): boolean =>
   no_wait !== undefined || (waits.answer !== undefined && waits.answer.seen !== 'canceled')
@@ -125,10 +134,7 @@ function gapsOf(
   const isByRoute = traitsOf(protocol).callsApplication
   const untimed = !calls.some(showsWait) ? targets.slice(0, 1) : isByRoute ? targets.filter((one) => !isTimed(one)) : []
   const surplus = survey.surplus.flatMap((target) => (target.link === link ? target.call! : []))
-  const hasCrashed = survey.asked.some(
-    ({ sending: { question }, exits, hits }) =>
-      question!.kind === 'connect' && question!.target.link === link && exits.length > 0 && hits.length === 0,
-  )
+  const hasCrashed = exitsWhenClosed(link, survey).length > 0
   const isUncounted = ({ request, waits, after }: CallTimeouts): boolean =>
     request !== null && waits.answer !== undefined && !(after.reset?.attempts && after.silence?.attempts)
   return [

@@ -84,8 +84,13 @@ export function isWhole(trace: Trace): boolean {
   const { hits, calls, isMixed, sending } = trace
   const hasEscaped = (call: TracedCall): boolean =>
     keyOf(call) === keyOf(hits[0]!) && call.atMs > hits[0]!.atMs && !hits.includes(call)
+  // A request that is still waiting for its first attempt has made no other, whatever the requests around it have done.
+  if (sending.isBrief && hits.length === 1 && isAwaitedToTheEnd(hits[0]!, trace)) return true
   return hits.length > 0 && !isMixed && (sending.isAlone === true || !calls.some(hasEscaped))
 }
+
+const isAwaitedToTheEnd = (call: TracedCall, { root }: Trace): boolean =>
+  ancestorsOf(call).at(-1) === root && [call, ...ancestorsOf(call)].every(({ ending }) => ending === 'open')
 
 /** @param isCanceling the caller is known to stop when its own caller leaves */
 export function readReaction(trace: Answered, usual: SeenAnswer | null, isCanceling: boolean): Reaction {

@@ -16,6 +16,8 @@ export interface Survey {
   background: ReadonlySet<string>
   /** by name, in the order of the plan; then those that only prepare others */
   requests: ReadonlyMap<string, UsualRequest>
+  /** the traces of the requests that were sent outside the rounds of questions */
+  plain: Trace[]
   /** the traces of the questions, oldest first */
   asked: Answered[]
   /** the traces of the requests that were sent while a whole link failed, oldest first */
@@ -103,7 +105,16 @@ export function surveyRounds(section: TimeoutsSection, rounds: readonly Round[],
   const withLateness = (one: Target): Target =>
     unawaited.has(keyOf(one)) && one.call !== null ? { ...one, isLate: true } : one
   const targets = chosen.targets.map(corrected).map(withLateness)
-  return { background, requests, asked, askedOfLinks, seen: seen.map(withLateness), targets, surplus: chosen.surplus }
+  return {
+    background,
+    requests,
+    plain,
+    asked,
+    askedOfLinks,
+    seen: seen.map(withLateness),
+    targets,
+    surplus: chosen.surplus,
+  }
 }
 
 /** Adds its round to a trace, and its period if that is wanted. A process logs why it exits or keeps failing after the answer. */

@@ -1,4 +1,6 @@
 /** Finds the links that each request uses, and what its user gets while one of them fails. */
+import { callerOf } from '@shared/call-by-call/settings'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Target } from '@shared/run/records/round'
 import type { CallTimeouts, LinkUse, Reaction, UserOutcome } from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS, type FailureKind } from '@shared/vocabulary/timeouts'
@@ -15,14 +17,44 @@ export function measureUses(survey: Survey, links: readonly string[]): LinkUse[]
       const outcome = outcomeOf(survey, use, kind)
       return outcome ? [[kind, outcome] as const] : []
     })
+    const cache = cacheOf(survey, use)
     return {
       request: use.request!,
       link: use.link,
       after: Object.fromEntries(outcomes),
       ...(use.isCached && { is_cached: true }),
+      ...(cache !== undefined && { cached_in: cache }),
       ...(use.isLate && { is_late: true }),
     }
   })
+}
+
+/** The write to a cache may come too late to be seen, now and then. */
+const FILLING_SHARE_MIN = 0.8
+
+/**
+ * Returns the link to the store of keys that saves a request this link; undefined = there is none. The caller reads the
+ * store, and then either uses the link and writes to the store, or does neither.
+ */
+export function cacheOf({ plain }: Pick<Survey, 'plain'>, use: Pick<Target, 'request' | 'link'>): string | undefined {
+  const good = plain.filter(
+    ({ sending }) => sending.request === use.request && !sending.question && sending.answer?.outcome === 'ok',
+  )
+  const misses = good.filter(({ calls }) => calls.some(({ link }) => link === use.link))
+  const hits = good.filter((trace) => !misses.includes(trace))
+  const stores = (hits[0]?.calls ?? []).filter(
+    ({ link, protocol }) => callerOf(link) === callerOf(use.link) && traitsOf(protocol).dataIn === 'keys',
+  )
+  return stores.find(({ link: store }) => {
+    const placeOf = ({ calls }: Trace, wanted: 'read' | 'write'): number =>
+      calls[wanted === 'read' ? 'findIndex' : 'findLastIndex'](({ link, kind }) => link === store && kind === wanted)
+    const fills = misses.filter((trace) => {
+      const at = trace.calls.findIndex(({ link }) => link === use.link)
+      return placeOf(trace, 'read') >= 0 && placeOf(trace, 'read') < at && at < placeOf(trace, 'write')
+    })
+    const onlyReads = (trace: Trace): boolean => placeOf(trace, 'read') >= 0 && placeOf(trace, 'write') < 0
+    return fills.length > 0 && fills.length >= FILLING_SHARE_MIN * misses.length && hits.every(onlyReads)
+  })?.link
 }
 
 /** Returns one call for each request and each of these links that it uses. It is cached or late only if all of them are. */
@@ -61,7 +93,7 @@ export function outcomeOf(survey: Survey, use: Target, kind: FailureKind): UserO
  * if a call was hit meanwhile. So does any answer if that cache has failed too. After an exit, no request among several counts.
  */
 function hasMetFault({ sending, root, round }: AnsweredOfLink): boolean {
-  if (!root || (round.exits.length > 0 && !sending.isAlone)) return false
+  if (!root || sending.isWithdrawn || (round.exits.length > 0 && !sending.isAlone)) return false
   const { target } = sending.question!
   if (target.isLate || (sending.answer?.outcome !== 'ok' && target.behind.length === 0)) return true
   return round.calls.some(

@@ -7,7 +7,8 @@ import type { Sending, Target } from '@shared/run/records/round'
 import type { LastingDamage } from '@shared/timeouts/timeouts'
 import type { HeldRequest } from '../../load/named/sender'
 import { userOutcome } from '../analysis/reactions'
-import type { Trace, TracedCall } from '../analysis/traces'
+import { causeOfRepeat, failAlike, hasFailed } from '../analysis/repeats'
+import { keyOf, type Trace, type TracedCall } from '../analysis/traces'
 import { AT_ONCE_MS } from '../analysis/waits'
 import { type Bench, BY_ITSELF_MS, RECONNECTS_WITHIN_MS, type Recovery, type Watch } from './bench'
 import type { LiveRound } from './live-round'
@@ -33,10 +34,13 @@ export class Aftermath {
   /** by link and symptom: whether it has lasted when it was watched for long */
   private readonly examined = new Map<string, boolean>()
 
+  /** the links whose failure a caller keeps in a store, for however long */
+  private readonly stored = new Set<string>()
+
   constructor(private readonly bench: Bench) {}
 
   /**
-   * Recovers as `Bench.recover` does, and marks the sending whose damage has lasted.
+   * Recovers as `Bench.recover` does, and marks the sendings whose damage has lasted, or whose failure had another cause.
    * @param reconnectMs the time for which a caller is to be watched in any case
    */
   async recover(round: LiveRound, targets: readonly Target[], reconnectMs?: number): Promise<Recovery> {
@@ -53,8 +57,16 @@ export class Aftermath {
     // If the failure of a call fails its request, a good answer without that call comes from a cache.
     const isAnswerEnough =
       !targets.some(({ isLate }) => isLate) && asked.every(({ answer }) => answer?.outcome !== 'ok')
-    const again = link && isAnswerEnough ? this.repeatable(round.requests.at(-1)) : undefined
+    const isNew = link && !targets.some((target) => this.isStored(target))
+    const again = isNew && isAnswerEnough ? this.repeatable(round.requests.at(-1)) : undefined
+    const endedMs = performance.now()
     const recovery = await bench.recover(targets, { patience, isAnswerEnough, again })
+    const remembering = await this.repeatFailedReads(round)
+    const repeat = again && recovery.hasRestarted ? remembering.get(again) : undefined
+    if (repeat && this.isFromStore(round, repeat, recovery)) {
+      await this.watchStored(asked.at(-1)!, again!, endedMs)
+      return recovery
+    }
     const [name, watch] = [...recovery.cured][0] ?? []
     const sending = asked.findLast(({ request }) => request === name)
     if (!link || !watch || !sending || bench.nodes.hasCrashed) return recovery
@@ -66,6 +78,64 @@ export class Aftermath {
     // The end of the budget may have cut the watch short.
     if (!lasting.works && !bench.isOver) sending.lasts = this.damageIn(lasting, link)
     return recovery
+  }
+
+  /** Whether each failure of a call spoils the values of its request, and a restart doesn't help. */
+  isStored({ link, outer }: Target): boolean {
+    return [link, ...outer.map((one) => one.link)].some((one) => this.stored.has(one))
+  }
+
+  /**
+   * Sends each read that has failed once more, with the same values. One that fails without its fault too is withdrawn.
+   * @returns the repeats of those whose failure is remembered
+   */
+  private async repeatFailedReads(round: LiveRound): Promise<Map<HeldRequest, Trace>> {
+    const { bench } = this
+    const remembering = new Map<HeldRequest, Trace>()
+    for (const [at, again] of round.requests.entries()) {
+      if (bench.isOver || bench.nodes.hasCrashed || round.exits.length > 0) break
+      const sending = round.sendings[at]!
+      if (!again || !sending.question || !bench.readValues.hasFailed(again)) continue
+      if (bench.broken.has(again.name) && !round.isAnswered(at)) continue // it would only hang again
+      const { last } = await bench.untilWorking(again.name, { again })
+      const cause = round.isAnswered(at) ? causeOfRepeat(sending, round.calls, last) : null
+      if (cause === 'remembered') remembering.set(again, last)
+      if (cause === 'unrelated' && !bench.broken.has(again.name)) sending.isWithdrawn = true
+    }
+    return remembering
+  }
+
+  /**
+   * Whether a read that still fails after a restart does so because of a store. The restart may also have ended its
+   * session, which changes the answer. A breaker may keep its state in a store too, but then no other values work, and
+   * nothing is written in place of the usual entry.
+   */
+  private isFromStore(round: LiveRound, { sending: { request, answer } }: Trace, { cured }: Recovery): boolean {
+    const before = cured.get(request!)?.last.sending
+    if (before) return failAlike(answer, before.answer)
+    const { sending, calls, hits } = round.traces.at(-1)!
+    const { keys } = this.bench.survey.requests.get(request!)!
+    const isFilling = (call: TracedCall): boolean =>
+      call.kind === 'write' && !call.isBackground && call.atMs > (hits[0]?.atMs ?? Infinity) && keys.has(keyOf(call))
+    return failAlike(answer, sending.answer) && calls.some(isFilling)
+  }
+
+  /** A cache may keep errors for a moment on purpose. @param endedMs when the fault has ended */
+  private async watchStored(sending: Sending, again: HeldRequest, endedMs: number): Promise<void> {
+    const { bench } = this
+    const { target } = sending.question!
+    this.stored.add(target.link)
+    if (!this.canWatchLong) return
+    const leftMs = endedMs + this.longWatchMs([target]) - performance.now()
+    const watch = await bench.untilWorking(again.name, { again, patience: () => leftMs })
+    if (watch.works || bench.isOver) return
+    const damage = this.damageIn({ ...watch, watchedMs: performance.now() - endedMs }, target.link)
+    sending.lasts = { ...damage, calls_again: false, outlasts_restart: true }
+  }
+
+  private get canWatchLong(): boolean {
+    const { section, leftMs } = this.bench
+    return section.links !== null || leftMs >= WAITS_LEFT_MIN * section.longestMs
   }
 
   /** Returns the time after which damage counts as lasting. A client of a broker gets the time to connect again. */
@@ -89,8 +159,7 @@ export class Aftermath {
 
   /** Returns a request that may be sent again with the same values. A cache may keep its error for these only. */
   private repeatable(request: HeldRequest | null | undefined): HeldRequest | undefined {
-    const described = this.bench.plan.workload.requests.find(({ name }) => name === request?.name)
-    return described?.isRead ? request! : undefined
+    return request && this.bench.isRead(request.name) ? request : undefined
   }
 
   /** Returns null for a good answer. */
@@ -110,11 +179,10 @@ export class Aftermath {
     const { bench } = this
     const { target } = question!
     // Behind a cache, too few calls succeed before the failure.
-    if (target.isCached) return null
-    if (bench.section.links === null && bench.leftMs < WAITS_LEFT_MIN * bench.section.longestMs) return null
+    if (target.isCached || !this.canWatchLong) return null
     for (let left = SUCCESSES; left > 0; left--)
       if (bench.isOver || !(await bench.untilWorking(name!)).works) return null
-    const request = await bench.prepare(name!)
+    const request = await bench.prepare(name!, 'uncached')
     if (!request) return null
     {
       using round = await bench.open('aside')
@@ -146,4 +214,4 @@ export class Aftermath {
 }
 
 const failedCall = ({ calls }: Trace, link: string): TracedCall | undefined =>
-  calls.find((call) => call.link === link && (call.error !== undefined || (call.status ?? 0) >= 400))
+  calls.find((call) => call.link === link && hasFailed(call))

@@ -62,6 +62,7 @@ export class Asking {
       if (chosen.length === 0 && !isIdleDue) return
       const again = await this.ask(bench.isBrief ? this.shortened(chosen) : chosen, isIdleDue)
       open = [...again, ...open.filter((one) => !chosen.includes(one))]
+      if (bench.isBrief) open = withLastAlone(open.filter((one) => this.isWorthAsking(one)))
     }
   }
 
@@ -102,8 +103,11 @@ export class Asking {
     this.hasWatchedIdle ||= (areAllUsed && round.exits.length === 0) || (watchesIdle && chosen.length === 0)
     await this.finish(round, chosen, launched)
     if (bench.halt.reason) return []
-    const again = [...missed.flatMap((one) => this.afterMiss(one)), ...undatedAlone(round, launched)]
-    return [...deferred, ...again, ...unanswered(round, launched)]
+    // The recovery may have shown that a request fails without its fault too.
+    const counted = launched.filter(({ index }) => !round.sendings[index]!.isWithdrawn)
+    const lost = [...missed, ...launched.flatMap((one) => (counted.includes(one) ? [] : one.pending))]
+    const again = [...lost.flatMap((one) => this.afterMiss(one)), ...undatedAlone(round, counted)]
+    return [...deferred, ...again, ...unanswered(round, counted)]
   }
 
   /** Returns for each name the requests that the round may send. What they need is sent before anything is held. */
@@ -126,7 +130,7 @@ export class Asking {
     if (restartsFirst) await emptyCaches()
     const requests = new Map(names.map((name): [string, HeldRequest[]] => [name, []]))
     for (const name of names) {
-      const request = await bench.prepare(name)
+      const request = await bench.prepare(name, 'uncached')
       if (request) requests.get(name)!.push(request)
     }
     if (!restartsFirst) await emptyCaches()
@@ -197,6 +201,12 @@ export class Asking {
     if (kind === 'reset') this.missed.add(keyOf(target))
     return []
   }
+}
+
+/** A question that has no other to share its round with would only risk a further one. */
+function withLastAlone(open: readonly Pending[]): Pending[] {
+  const [last, other] = open.filter(({ isAlone }) => !isAlone)
+  return open.map((one) => (one === last && !other && !one.isOptional ? { ...one, isAlone: true } : one))
 }
 
 /** A client of a broker keeps one connection, and its library may leave it to the application to open another. */

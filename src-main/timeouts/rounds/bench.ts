@@ -4,6 +4,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
+import { traitsOf } from '@shared/protocols/protocols'
 import type { Round, Target } from '@shared/run/records/round'
 import type { TimeoutsSection } from '@shared/timeouts/settings'
 import { CallNames } from '../../call-by-call/attempts/call-names'
@@ -18,6 +19,7 @@ import { QUIET_MS } from '../analysis/reactions'
 import { type Survey, surveyRounds } from '../analysis/survey'
 import { awaitsAnswer, keyOf, LATE_WITHIN_MS, lastEventMs, type Trace } from '../analysis/traces'
 import { LiveRound, type RoundContext } from './live-round'
+import { ReadValues } from './read-values'
 
 const say = message.timeouts.run
 
@@ -39,6 +41,8 @@ export interface BenchListener {
   /** says what happens next */
   step(what: Text): void
   round(round: Round): void
+  /** is called between rounds, when all so far have been passed on */
+  saved?(): void
   note(text: Text): void
 }
 
@@ -80,8 +84,12 @@ export class Bench implements RoundContext {
   readonly rounds: Round[] = []
   /** whether it asks only about failures, as in a check-up. That saves time wherever it can */
   readonly isBrief: boolean
+  /** only a brief measurement goes by them */
+  readonly readValues = new ReadValues()
   private readonly usualAnswers = new UsualAnswers()
   private readonly sender: NamedSender
+  /** by request: the keys of the calls that it leaves out if it finds its values in a cache */
+  private readonly savedByCache = new Map<string, string[]>()
   private lastPlain: Trace | null = null
   private savedCount = 0
   private surveyed: Survey | null = null
@@ -135,6 +143,8 @@ export class Bench implements RoundContext {
     if (this.halt.reason) return
     const record = { ...round.record(), ...more }
     this.rounds.push(record)
+    for (const [at, request] of round.requests.entries())
+      if (request && this.isRead(request.name)) this.readValues.note(request, round.sendings[at]!.answer)
     if (record.purpose !== 'aside') this.surveyed = null
   }
 
@@ -143,6 +153,7 @@ export class Bench implements RoundContext {
     for (const round of this.rounds.slice(this.savedCount)) this.listener.round(round)
     this.savedCount = this.rounds.length
     if (this.isBrief) this.surveyed = null // the recovery may have marked them
+    this.listener.saved?.()
   }
 
   /** Returns the services that have exited by themselves, and were started again, since the last call. */
@@ -158,6 +169,10 @@ export class Bench implements RoundContext {
   usesProgram(request: string | null): boolean {
     const { requests } = this.cluster.system.clients.described as NamedWorkload
     return requests.some(({ name, http }) => name === request && http === null)
+  }
+
+  isRead(name: string): boolean {
+    return this.plan.workload.requests.some((one) => one.name === name && one.isRead)
   }
 
   async markEnd(): Promise<void> {
@@ -178,7 +193,7 @@ export class Bench implements RoundContext {
     this.listener.step(message.attempts.run.plain(name))
     const hasWorkers = this.plan.cluster.services.some(({ isWorker }) => isWorker)
     const lateMs = hasWorkers ? (this.isBrief ? IDLE_MS : LATE_WITHIN_MS) : LATE_CALLS_MS
-    const isRead = this.plan.workload.requests.some((one) => one.name === name && one.isRead)
+    const isRead = this.isRead(name)
     let expected: string[] | null = null
     for (let left = this.isBrief ? LEARNED_MIN : USUAL_SENDINGS; left > 0 && !this.isOver; left--) {
       const request = await this.prepare(name, 'usual')
@@ -186,7 +201,17 @@ export class Bench implements RoundContext {
       const trace: Trace = await this.sendPlain(request, 'usual', expected, isRead ? LATE_CALLS_MS : lateMs)
       if (!trace.sending.answer) return
       expected = trace.calls.map(keyOf)
+      if (this.isBrief && isRead && left === 1) await this.learnCacheHit(request, trace)
     }
+  }
+
+  /** If a read has filled a cache in a store, the same read shows which calls that saves. */
+  private async learnCacheHit(request: HeldRequest, miss: Trace): Promise<void> {
+    if (!miss.calls.some(({ kind, protocol }) => kind === 'write' && traitsOf(protocol).dataIn === 'keys')) return
+    const { sending, calls } = await this.sendPlain(request, 'aside', [])
+    const made = calls.map(keyOf)
+    const saved = miss.calls.map(keyOf).filter((key) => !made.includes(key))
+    if (sending.answer?.outcome === 'ok') this.savedByCache.set(request.name, saved)
   }
 
   /** Sends requests without a fault, and sends them again when their connections have been idle for a time. */
@@ -205,8 +230,11 @@ export class Bench implements RoundContext {
     this.keep(round, { reused: uses.map(({ link }) => link) })
   }
 
-  /** Returns a request that is ready to be sent; null = one that it needs fails. */
-  async prepare(name: string, purpose: 'usual' | 'aside' = 'aside'): Promise<HeldRequest | null> {
+  /**
+   * Returns a request that is ready to be sent; null = one that it needs fails.
+   * @param purpose `uncached`: it has to make its calls, so a read gets the values that were used longest ago
+   */
+  async prepare(name: string, purpose: 'usual' | 'aside' | 'uncached' = 'aside'): Promise<HeldRequest | null> {
     const send = async (needed: HeldRequest) => {
       const isLearned = purpose === 'usual' && !this.section.requests.includes(needed.name)
       const { sending } = await this.sendPlain(needed, isLearned ? 'usual' : 'aside', this.lateKeysOf(needed.name))
@@ -214,7 +242,9 @@ export class Bench implements RoundContext {
     }
     let request = await prepareRequest(this.sender, name, send)
     if ('error' in request && !this.halt.reason) request = await prepareRequest(this.sender, name, send) // a login may have expired
-    return 'error' in request ? null : request
+    if ('error' in request) return null
+    if (!this.isBrief || purpose === 'usual' || !this.isRead(name)) return request
+    return this.readValues.choose(request, () => this.sender.hold(name), purpose === 'uncached')
   }
 
   /** Sends the requests of these calls without a fault until they work as before, and restarts the callers if they don't. */
@@ -226,11 +256,12 @@ export class Bench implements RoundContext {
     for (const [name, own] of Map.groupBy(targets, ({ request }) => request)) {
       if (name === null || this.broken.has(name)) continue
       // Behind an open breaker, a fallback may give a good answer.
-      const keys = own.flatMap((one) => (one.isCached && !isAnswerEnough ? [] : keyOf(one.behind[0] ?? one)))
+      const isCached = (one: Target): boolean => one.isCached || !!this.savedByCache.get(name)?.includes(keyOf(one))
+      const keys = own.flatMap((one) => (isCached(one) && !isAnswerEnough ? [] : keyOf(one.behind[0] ?? one)))
       const watch = await this.untilWorking(name, { ...how, patience, keys, leftOut })
       if (watch.works) continue
       hasRestarted = true
-      const works = await this.worksAfterRestart(name, own, isAnswerEnough ? [] : keys)
+      const works = await this.worksAfterRestart(name, own, isAnswerEnough ? [] : keys, watch.last)
       if (works && watch.last.sending.answer?.outcome !== 'ok') cured.set(name, watch)
       if (works || this.halt.reason || (this.isBrief && this.isOver)) continue
       this.broken.add(name)
@@ -266,12 +297,15 @@ export class Bench implements RoundContext {
     const { patience = () => 0, keys = [], leftOut, isAnswerEnough, again } = how
     const beganMs = performance.now()
     const result = (works: boolean): Watch => ({ works, last: this.lastPlain!, watchedMs: performance.now() - beganMs })
+    let mayBeCached = false
     for (let waitMs = AGAIN_AFTER_MS; !this.halt.reason; waitMs = Math.min(2 * waitMs, AGAIN_AFTER_MS_MAX)) {
-      const request = again?.name === name ? again : await this.prepare(name)
+      const request: HeldRequest | null =
+        again?.name === name ? again : await this.prepare(name, mayBeCached ? 'uncached' : 'aside')
       const expected = this.lateKeysOf(name).filter((key) => keys.includes(key))
       const { sending, calls } = (request && (await this.sendPlain(request, 'aside', expected))) ?? {}
       const lacking = keys.filter((key) => !calls?.some((call) => keyOf(call) === key))
       if (sending?.answer?.outcome === 'ok' && (isAnswerEnough || lacking.length === 0)) return result(true)
+      mayBeCached = sending?.answer?.outcome === 'ok'
       if (sending?.answer) for (const key of lacking) leftOut?.add(key)
       if (sending?.answer?.outcome !== 'ok') this.sender.forget({ keepsSetup: false }) // a restart may have ended the session
       const endMs = Math.min(beganMs + patience(this.lastPlain!), this.isBrief ? this.endMs : Infinity)
@@ -281,9 +315,19 @@ export class Bench implements RoundContext {
     return result(false)
   }
 
-  /** A brief measurement first restarts only the services that make the calls, because services start one after another. */
-  private async worksAfterRestart(name: string, targets: readonly Target[], keys: string[]): Promise<boolean> {
-    const direct = targets.map((target) => ({ ...target, outer: [] }))
+  /**
+   * A brief measurement first restarts only the services that make the calls, because services start one after another.
+   * @param last if that has got a good answer, only the calls that it lacks count
+   */
+  private async worksAfterRestart(
+    name: string,
+    targets: readonly Target[],
+    keys: string[],
+    last: Trace,
+  ): Promise<boolean> {
+    const lacking = targets.filter((target) => !last.calls.some((call) => keyOf(call) === keyOf(target)))
+    const suspects = last.sending.answer?.outcome === 'ok' && lacking.length > 0 ? lacking : targets
+    const direct = suspects.map((target) => ({ ...target, outer: [] }))
     if (this.isBrief && this.callersOf(direct).length < this.callersOf(targets).length) {
       await this.restart(direct, true)
       if ((await this.untilWorking(name, { keys, patience: () => AGAIN_AFTER_MS_MAX })).works) return true

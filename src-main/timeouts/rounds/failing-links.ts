@@ -60,7 +60,7 @@ export class FailingLinks {
     const { bench } = this
     const prepared: [Target, HeldRequest][] = []
     for (const use of uses) {
-      const request = await bench.prepare(use.request!)
+      const request = await bench.prepare(use.request!, 'uncached')
       if (request) prepared.push([use, request])
     }
     if (prepared.length === 0) return

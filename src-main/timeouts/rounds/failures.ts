@@ -41,6 +41,7 @@ const SLOW_RESTART_MS = 500
 type Kind = 'reset' | 'error' | 'throttled' | 'refused' | BadAnswerKind
 
 export class FailureQuestions {
+  private readonly aftermath: Aftermath
   private readonly asking: Asking
   private readonly failingLinks: FailingLinks
   /** by kind: the keys of the calls that have had their turn */
@@ -52,9 +53,9 @@ export class FailureQuestions {
     private readonly bench: Bench,
     private readonly environment: { checkLinks(): Promise<void> },
   ) {
-    const aftermath = new Aftermath(bench)
-    this.asking = new Asking(bench, aftermath)
-    this.failingLinks = new FailingLinks(bench, aftermath)
+    this.aftermath = new Aftermath(bench)
+    this.asking = new Asking(bench, this.aftermath)
+    this.failingLinks = new FailingLinks(bench, this.aftermath)
   }
 
   async askAll(): Promise<void> {
@@ -115,7 +116,8 @@ export class FailureQuestions {
   /** Each call is reset. Of the routes of a link, only one gets any other fault that has been costly there. */
   private isAffordable(kind: Kind, target: Target): boolean {
     if (kind === 'reset' || !isByRoute(target)) return true
-    return (kind === 'error' || !this.needsSlowRestart(target)) && !this.costly.get(target.link)?.has(kind)
+    const isDear = this.needsSlowRestart(target) || this.aftermath.isStored(target)
+    return (kind === 'error' || !isDear) && !this.costly.get(target.link)?.has(kind)
   }
 
   /** Whether each question about a call costs a restart, to empty a cache or to undo its harm, and that takes long. */

@@ -15,6 +15,7 @@ export const checkupFacts = {
       `The timeout of ${caller} for ${called} doesn’t cover connecting`,
     noReconnect: (caller: string, called: string) => `${caller} doesn’t reconnect to ${called}`,
     noRecovery: (caller: string, called: string) => `${caller} doesn’t recover from a failed call to ${called}`,
+    cachesFailure: (caller: string, called: string) => `${caller} caches a failure of ${called}`,
     wrongAnswers: (caller: string, called: string) => `${caller} gives wrong answers when ${called} fails`,
     needless: (requests: string[], service: string) =>
       `${listed(requests)} ${requests.length === 1 ? 'fails' : 'fail'} needlessly when ${service} fails`,
@@ -29,6 +30,8 @@ export const checkupFacts = {
     garbled: (call: string) => `${call} answered 200 with an error in the body`,
     stall: (call: string) => `the answer of ${call} stalled`,
   } satisfies Record<FailureKind | BadAnswerKind | 'stall', (call: string) => string>,
+  /** a clause */
+  idleClosed: (service: string) => `an idle connection to ${service} was closed`,
   /** a clause */
   user: (request: string, got: Got, status: number | null, afterMs: number | null) => {
     const what = {
@@ -47,6 +50,10 @@ export const checkupFacts = {
   exited: (service: string) => `the process of ${service} exited`,
   lasts: (fault: string, watchedMs: number, clause: string) =>
     `After ${fault}, only a restart helped: ${duration(watchedMs)} after the fault had ended, ${clause}.`,
+  outlastsRestart: (fault: string, watchedMs: number, clause: string) =>
+    `After ${fault}, the same read kept failing without making that call, and a restart didn’t help: ${duration(watchedMs)} after the fault had ended, ${clause}.`,
+  cacheNoFailures:
+    'Tell a failed call from an answer of “not found”, and cache only the answer. If you cache errors, keep them for a second or two.',
   noCall: (caller: string, called: string) => `${caller} no longer called ${called}.`,
   stillError: (called: string, code: string) => `Its calls to ${called} failed with ${code}.`,
   waited: (caller: string, call: string, timeoutMs: number, attempts: number) =>

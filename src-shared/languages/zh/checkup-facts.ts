@@ -11,6 +11,7 @@ export const checkupFacts: typeof en.checkupFacts = {
     noConnectTimeout: (caller, called) => `${caller} 调用 ${called} 的超时没有覆盖建连`,
     noReconnect: (caller, called) => `${caller} 不会重新连接 ${called}`,
     noRecovery: (caller, called) => `调用 ${called} 失败后，${caller} 无法恢复`,
+    cachesFailure: (caller, called) => `${caller} 缓存了 ${called} 的失败`,
     wrongAnswers: (caller, called) => `${called} 故障时 ${caller} 返回错误的内容`,
     needless: (requests, service) => `${service} 故障时，${listed(requests)} 不必要地失败`,
   },
@@ -23,6 +24,7 @@ export const checkupFacts: typeof en.checkupFacts = {
     garbled: (call) => `${call} 返回 200 但响应体是错误信息`,
     stall: (call) => `${call} 的响应中途停滞`,
   },
+  idleClosed: (service) => `到 ${service} 的空闲连接被关闭`,
   user: (request, got, status, afterMs) => {
     const what = {
       usual: '得到了正常的响应',
@@ -40,6 +42,9 @@ export const checkupFacts: typeof en.checkupFacts = {
   exited: (service) => `${service} 的进程退出了`,
   lasts: (fault, watchedMs, clause) =>
     `${fault}之后，只有重启才能恢复：故障结束 ${duration(watchedMs)} 后，${clause}。`,
+  outlastsRestart: (fault, watchedMs, clause) =>
+    `${fault}之后，同一个读请求不再发出该调用而持续失败，重启也无济于事：故障结束 ${duration(watchedMs)} 后，${clause}。`,
+  cacheNoFailures: '区分调用失败和“不存在”的响应，只缓存后者。如果要缓存错误，只保留一两秒。',
   noCall: (caller, called) => `${caller} 不再调用 ${called}。`,
   stillError: (called, code) => `对 ${called} 的调用以 ${code} 失败。`,
   waited: (caller, call, timeoutMs, attempts) =>

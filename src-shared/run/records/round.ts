@@ -55,7 +55,7 @@ export interface Sending {
   isBrief?: true
   /** when the lab stopped watching it. What happens afterwards says nothing about the question */
   endMs?: number
-  /** the lab has ended its fault early, to ask again */
+  /** it is asked again: the lab has ended its fault early, or the request has failed without the fault too */
   isWithdrawn?: true
   /** while its call was held, the same request without a fault didn't pass */
   blocksOthers?: true
@@ -63,7 +63,7 @@ export interface Sending {
   opensBreaker?: true
   /** whether its call came again without a restart, after the lab had reset the connection; absent = that wasn't watched */
   reconnect?: { isSeen: boolean; watchedMs: number }
-  /** afterwards, the same request without a fault failed until a restart */
+  /** afterwards, the same request without a fault failed until a restart, or beyond it */
   lasts?: LastingDamage
 }
 

@@ -8,7 +8,7 @@ import type { ProtocolName } from '@shared/protocols/protocols'
 import type { Report } from '@shared/run/report'
 import type { CallTimeouts, LinkUse, NestedCall, Reaction, Timeouts, UserOutcome } from '@shared/timeouts/timeouts'
 import type { FaultKind } from '../../../src-main/checkup/facts/fact'
-import { resultOfFacts } from '../../../src-main/checkup/facts/result'
+import { earlyWeaknesses, resultOfFacts } from '../../../src-main/checkup/facts/result'
 import { newFolder } from '../../folder'
 import { examined } from './drawn'
 
@@ -163,6 +163,7 @@ export async function concludeFrom(requests: DrawnRequests, system: DrawnSystem 
   return {
     ...result,
     systems,
+    early: earlyWeaknesses(timeouts, basis),
     first: { ...entries[0]!, title: String(entries[0]?.title), sentence: String(entries[0]?.sentence) },
     ids: entries.map(({ id }) => id),
     expected: weaknesses.flatMap(({ id, is_expected }) => (is_expected ? id : [])),

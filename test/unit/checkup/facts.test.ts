@@ -57,7 +57,41 @@ it('names each request once, also one with the name of a service', async () => {
   expect(first.sentence).toMatch(/page got no answer within 8 s\. This also affects pay\.$/)
 })
 
+describe('while the measurement goes on', () => {
+  const requests: DrawnRequests = {
+    page: [{ link: 'web->pay', timeoutMs: null }],
+    home: [{ link: 'web->tips', after: { error: { attempts: 6, pauses_ms: [1, 1, 1, 1, 1] } } }],
+    cart: [{ link: 'web->stock', after: { reset: { exited: ['web'] } } }],
+    list: [{ link: 'web->ads', user: GOOD, after: { silence: { user: FAILED } } }],
+  }
+
+  it('the certain weaknesses are known, with their later ids and titles', async () => {
+    const { early, weaknesses } = await concludeFrom(requests)
+    expect(early.map(({ id }) => id)).toEqual(['died:web->stock', 'long-wait:web->pay', 'retry-storm:web->tips'])
+    for (const { id, title } of early) expect(weaknesses.find((one) => one.id === id)!.title).toEqual(title)
+  })
+
+  it('an accepted weakness is left to the result', async () => {
+    const accepted = [{ weakness: 'long-wait:*->pay', finding: 'degraded', because: 'known' }]
+    const { early } = await concludeFrom(requests, { described: { accepted } })
+    expect(early.map(({ id }) => id)).toEqual(['died:web->stock', 'retry-storm:web->tips'])
+  })
+})
+
 describe('waits', () => {
+  it.each([
+    [300, []],
+    [2_000, ['long-wait:api->pay']],
+  ])('doubts a missing timeout beside one of 600 ms that closes nothing, behind %i ms', async (timeoutMs, ids) => {
+    const wentOn = { answer: { ms: 600, watched_ms: 600, seen: 'went-on' } } as const
+    const paying = { link: 'api->pay', call: 'POST /charges', timeoutMs: 600, waits: wentOn }
+    const requests = {
+      ...nested({ timeoutMs }, { timeoutMs: null, after: { silence: { user: { after_ms: timeoutMs } } } }),
+      post: [{ link: 'web->api', call: 'POST /orders', timeoutMs: 900, inner: [paying] }],
+    }
+    expect((await concludeFrom(requests)).ids).toEqual(ids)
+  })
+
   it('names a missing timeout once, at its own link, with the request, the call and the figures', async () => {
     const db: DrawnCall = {
       link: 'pay->db',
@@ -223,6 +257,18 @@ describe('damage', () => {
     expect([ids, first.finding]).toEqual([[id], 'no-recovery'])
   })
 
+  it('names a cached failure that outlasts a restart, and doesn’t say that a restart helps', async () => {
+    const { ids, first } = await concludeFrom(single({ after: { reset: lasting({ outlasts_restart: true }) } }))
+    expect([ids, first.title]).toEqual([['never-calls-again:web->pay'], 'web caches a failure of pay'])
+    expect(first.sentence).toContain('a restart didn’t help')
+  })
+
+  it('names a crash when an idle connection is closed', async () => {
+    const links = drawTimeouts(single({})).links.map((one) => ({ ...one, exits_when_closed: true as const }))
+    const { ids, first } = await concludeFrom(single({}), { more: { links } })
+    expect([ids, first.sentence]).toEqual([['died:web->pay'], expect.stringContaining('an idle connection to pay')])
+  })
+
   it('blames only the outer caller that has stopped calling', async () => {
     const after = { error: lasting({}) }
     expect((await concludeFrom(nested({ after }, { after }))).ids).toEqual(['never-calls-again:web->api'])
@@ -325,6 +371,16 @@ describe('a request that fails without a service', () => {
   ])('needs it if %s', async (_why, requests) => {
     const { ids, needs } = await concludeFrom(requests)
     expect([ids, Object.keys(needs!)]).toEqual([[], [Object.keys(requests)[0]]])
+  })
+
+  it('does so needlessly if a miss in the cache leads to a later call', async () => {
+    const requests = { page: [cache, { ...tips, user: GOOD }, stock] }
+    const uses = drawTimeouts(requests).uses!.map((use) =>
+      use.link === stock.link ? { ...use, cached_in: cache.link } : use,
+    )
+    expect((await concludeFrom(requests)).ids).toEqual([])
+    const { ids, first } = await concludeFrom(requests, { more: { uses } })
+    expect([ids, first.sentence]).toEqual([['fallback-gap:web->cache'], expect.stringContaining('calls stock')])
   })
 
   it('is told to shorten its wait if the outer caller leaves before the fallback has finished', async () => {

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import type { Checkup } from '@shared/checkup/checkup'
 import { describeCheckup } from '@shared/checkup/document/checkup'
 import { verdictOf } from '@shared/checkup/document/weaknesses'
-import { weaknessesOf } from '@shared/checkup/harm'
+import { listedIn, weaknessesOf } from '@shared/checkup/harm'
 import type { Weakness } from '@shared/checkup/weaknesses'
 import { translated } from '@shared/languages/translated'
 import { blocksOf } from '@shared/result/document'
@@ -156,11 +156,19 @@ describe('the summary in the terminal', () => {
 
 it('a finding of call by call is told while the search runs, in the words that its result has later', () => {
   const frame = { capabilities: ['call-by-call'], callByCall: { findings: effects.findings } } as unknown as LiveFrame
-  const [doing, ...found] = checkupProgress.live(frame)
+  const [doing, ...found] = checkupProgress.live(frame).map(({ line }) => line)
   expect(doing).toMatch(/^Call by call/)
   expect(found).toHaveLength(effects.findings.length)
   expect(checkupProgress.news(weak.result).map(({ line }) => line)).toEqual(expect.arrayContaining(found))
   expect(checkupProgress.ended(weak.runs[0]!, 1, 2)).toBe('Run 1 of about 2, timeouts: failing calls on 2 links')
+})
+
+it('a weakness that is told while timeouts are measured is not told again, even if its title changes', () => {
+  const { id } = listedIn(weak.result).find(({ confirmed }) => confirmed)!
+  const frame = { capabilities: ['timeouts'], weaknesses: [{ id, title: 'web hangs' }] } as unknown as LiveFrame
+  const [, told] = checkupProgress.live(frame)
+  expect(told!.line).toMatch(/Found: web hangs$/)
+  expect(checkupProgress.news(weak.result).map(({ key }) => key)).toContain(told!.key)
 })
 
 it('a pattern with a typo gets a suggestion', async () => {

@@ -1,6 +1,7 @@
 /** Which request a call belongs to, if messages carry the work or no tap sees the call. */
 import { expect, it } from 'vitest'
 import type { RoundCall, Sending } from '@shared/run/records/round'
+import { isWhole } from '../../../src-main/timeouts/analysis/reactions'
 import { traceRound } from '../../../src-main/timeouts/analysis/traces'
 import { mayBeDueToPool, readWait } from '../../../src-main/timeouts/analysis/waits'
 
@@ -34,6 +35,19 @@ it('equal messages are delivered in the order of their publishes', () => {
 it('the work for a message that no request has published stays in the background', () => {
   const calls = [publish(1, 'a'), deliver(10, 'other'), work(20), deliver(70, 'a'), work(80)]
   expect(timesOfWork(calls, ['worker->broker DELIVER jobs', 'worker->store POST /mails'])).toEqual([[80], []])
+})
+
+it('a brief question needs no round of its own if its request still waits for the first attempt', () => {
+  const target = { link: 'web->pay', call: 'GET /price' }
+  const isEnough = (more: Partial<Sending>, held: Partial<RoundCall> = {}): boolean => {
+    const asked = sent(10, 0, { question: { kind: 'silence', target }, answer: undefined, ...more })
+    const calls = [call(target.link, target.call, 12, { ending: 'open', hitFor: 1, ...held })]
+    return isWhole(traceRound({ sendings: [sent(0, 50), asked], calls, tookMs: 8_000 }, new Set()).traces[1]!)
+  }
+  expect(isEnough({ isBrief: true })).toBe(true)
+  expect(isEnough({})).toBe(false)
+  expect(isEnough({ isBrief: true }, { ending: 'given-up' })).toBe(false)
+  expect(isEnough({ isBrief: true, answer: { outcome: 'ok', tookMs: 20 } })).toBe(false)
 })
 
 it('the wait for a service that is down ends with the answer of its caller, less the usual work', () => {
