@@ -37,6 +37,7 @@ export function timeoutMsOn(link: string, facts: Facts): number | null {
 
 /** Whether the caller exits or stays broken when a call fails in this way. A load would only show that again. */
 export const breaksDown = (link: string, failure: 'reset' | 'error' | 'silence', facts: Facts): boolean =>
+  (failure === 'reset' && facts.timeouts?.links.some((one) => one.link === link && one.exits_when_closed)) ||
   callsOn(link, facts).some(
     ({ after: { [failure]: reaction }, reconnect }) =>
       (reaction?.exited ?? reaction?.lasts) !== undefined || (failure === 'reset' && reconnect?.is_seen === false),

@@ -82,6 +82,10 @@ function measureLink(
   const mostAfter = (kind: keyof CallTimeouts['after']): number | null =>
     Math.max(0, ...calls.map(({ after }) => after[kind]?.attempts ?? 0)) || null
   const idle = isBrief ? null : measureIdle(rounds, link, section.longestMs)
+  const exited = [
+    ...exitsWhenClosed(link, survey),
+    ...rounds.flatMap(({ closed, exits }) => (closed === link ? exits.map(({ service }) => service) : [])),
+  ]
   return {
     link,
     protocol: targets[0]!.protocol ?? null,
@@ -90,7 +94,7 @@ function measureLink(
     }),
     attempts: Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, mostAfter(kind)])) as LinkTimeouts['attempts'],
     ...(idle && { idle }),
-    ...(isBrief && exitsWhenClosed(link, survey).includes(callerOf(link)) && { exits_when_closed: true }),
+    ...(isBrief && exited.includes(callerOf(link)) && { exits_when_closed: true }),
     calls: [...calls, ...damageOnLink(survey, link, calls)],
   }
 }

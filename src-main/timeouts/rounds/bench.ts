@@ -139,7 +139,7 @@ export class Bench implements RoundContext {
   }
 
   /** Keeps the record of a round that has ended. One that a halt has interrupted is dropped. */
-  keep(round: LiveRound, more: Pick<Round, 'reused'> = {}): void {
+  keep(round: LiveRound, more: Pick<Round, 'reused' | 'closed'> = {}): void {
     if (this.halt.reason) return
     const record = { ...round.record(), ...more }
     this.rounds.push(record)

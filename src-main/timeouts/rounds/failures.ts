@@ -37,6 +37,8 @@ const say = message.timeouts.run
 /** A link is costly once a question about it has taken this long, with the recovery. */
 const COSTLY_FROM_MS = 2_000
 const SLOW_RESTART_MS = 500
+/** A process that a closed connection ends has exited by then. */
+const EXITS_WITHIN_MS = 250
 
 type Kind = 'reset' | 'error' | 'throttled' | 'refused' | BadAnswerKind
 
@@ -61,6 +63,7 @@ export class FailureQuestions {
   async askAll(): Promise<void> {
     await this.failEachCall('reset')
     await this.failEachLink('reset')
+    await this.closeIdleConnections()
     for (const target of this.bench.survey.askedOfLinks.flatMap(targetBehindCache))
       if (this.asking.forgetMiss(target)) this.doneWith('reset').delete(keyOf(target))
     await this.findFallbacks()
@@ -149,6 +152,35 @@ export class FailureQuestions {
     if (bench.section.requests.includes(request!)) return true
     const isSetup = bench.plan.workload.requests.some((one) => one.name === request && one.isSetup)
     return isSetup && !bench.isOver && (await bench.untilWorking(request!)).works
+  }
+
+  /**
+   * A store closes its idle connections when it restarts. A driver reports that outside any call, where many applications
+   * have no handler. A link on which a reset has done harm is left out.
+   */
+  private async closeIdleConnections(): Promise<void> {
+    const { bench } = this
+    const harmed = bench.survey.asked.flatMap(({ sending: { question, lasts }, exits }) =>
+      lasts || exits.length > 0 ? question!.target.link : [],
+    )
+    const onStores = bench.survey.targets.filter(
+      (one) => isWanted(bench, one) && !isByRoute(one) && !one.isMessage && !harmed.includes(one.link),
+    )
+    for (const [link, own] of Map.groupBy(onStores, (one) => one.link)) {
+      if (bench.isOver) return
+      const target = own.find(({ isCached }) => !isCached) ?? own[0]!
+      // A pool may have closed its connections meanwhile.
+      if (target.request !== null) await bench.untilWorking(target.request, { keys: [keyOf(target)] })
+      bench.listener.step(say.closingIdle(link))
+      using round = await bench.open('aside')
+      bench.takeCrashed()
+      await bench.cluster.relay.tellAll({ type: 'close-idle', link })
+      await round.watch(EXITS_WITHIN_MS)
+      bench.keep(round, { closed: link })
+      await this.aftermath.recover(round, [target])
+      round.addLateExits(bench.takeCrashed())
+      bench.save()
+    }
   }
 
   /** A caller with a link that it has not used yet may do so only if another service is down. */

@@ -37,6 +37,7 @@ export const timeouts = {
   },
   run: {
     failing: (call: string, kind: keyof typeof after) => `${call}, ${after[kind]}`,
+    closingIdle: (link: string) => `closing the idle connections of ${link}`,
     failingLink: (link: string, kind: FailureKind) => `every call on ${link}, ${after[kind]}`,
     waiting: (calls: number, longestMs: number) => `holding ${plural(calls, 'call')} for up to ${duration(longestMs)}`,
     holding: (calls: number, longestMs: number) =>

@@ -38,6 +38,7 @@ export const timeouts: typeof en.timeouts = {
   },
   run: {
     failing: (call, kind) => `${call}，${after[kind]}`,
+    closingIdle: (link) => `关闭 ${link} 的空闲连接`,
     failingLink: (link, kind) => `${link} 上的所有调用，${after[kind]}`,
     waiting: (calls, longestMs) => `挂起 ${calls} 个调用，最长 ${duration(longestMs)}`,
     holding: (calls, longestMs) => `挂起 ${calls} 个调用并让连接保持空闲，最长 ${duration(longestMs)}`,

@@ -29,6 +29,8 @@ export interface Round {
   idle: RoundIdle[]
   /** only for `reuse`: the links that it is about */
   reused?: string[]
+  /** the link whose idle connections the lab has closed, without sending a request */
+  closed?: string
   /** from when on each request was sent once more, and the connections were then left idle; absent = they weren't */
   idleFromMs?: number
   /** the services of which a process has ended by itself */
