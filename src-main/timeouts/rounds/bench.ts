@@ -305,7 +305,7 @@ export class Bench implements RoundContext {
       const { sending, calls } = (request && (await this.sendPlain(request, 'aside', expected))) ?? {}
       const lacking = keys.filter((key) => !calls?.some((call) => keyOf(call) === key))
       if (sending?.answer?.outcome === 'ok' && (isAnswerEnough || lacking.length === 0)) return result(true)
-      mayBeCached = sending?.answer?.outcome === 'ok'
+      mayBeCached = this.lastPlain?.sending.answer?.outcome === 'ok'
       if (sending?.answer) for (const key of lacking) leftOut?.add(key)
       if (sending?.answer?.outcome !== 'ok') this.sender.forget({ keepsSetup: false }) // a restart may have ended the session
       const endMs = Math.min(beganMs + patience(this.lastPlain!), this.isBrief ? this.endMs : Infinity)
