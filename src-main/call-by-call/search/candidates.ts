@@ -29,6 +29,9 @@ import { isFetched, isLeftWaiting } from './messages'
 import { isHarmless } from './outcome'
 import { faultsKey, type Trial } from './trial'
 
+/** The tap notes the end of a stream after it has passed it on, so the user may have the answer by then. */
+const NOTED_WITHIN_MS = 30
+
 export interface Choosing {
   section: CallByCall
   footprint: Footprint
@@ -46,14 +49,15 @@ export function candidatesOf(trials: readonly Trial[], choosing: Choosing): Faul
   // The given faults come first, so their trial is the first.
   const further = trials.length > 0 ? also.map((fault) => [fault]) : []
   if (!orSimilar || trials[0]?.state !== 'not_hit') return [given, ...further]
-  const isSimilar = ({ link, fault }: FaultOnCall): boolean =>
-    fault === given[0]!.fault && callerOf(link) === callerOf(given[0]!.link)
   const similar = singles.filter(
-    ([one]) => isSimilar(one!) && faultsKey([{ ...given[0]!, ...one! }]) !== faultsKey(given),
+    ([one]) => isSimilar(one!, given[0]!) && faultsKey([{ ...given[0]!, ...one! }]) !== faultsKey(given),
   )
   const all = [given, ...further, ...similar.map(([one]) => [{ ...given[0]!, ...one! }])]
   return [...new Map(all.map((faults) => [faultsKey(faults), faults])).values()]
 }
+
+export const isSimilar = (a: FaultOnCall, b: FaultOnCall): boolean =>
+  a.fault === b.fault && callerOf(a.link) === callerOf(b.link)
 
 /**
  * A kill costs a restart, so it is tried only where work may be left behind: after a call that changes something for
@@ -116,7 +120,9 @@ const firstWorkFor = (delivery: SeenCall, { writes }: Footprint): SeenCall | und
 function restartsOf({ request, footprint, cluster }: Choosing): FaultOnCall[] {
   if (footprint.views.length === 0) return []
   // The restart begins with the user's answer. It would only lose a later call, as a fault on that call does.
-  const isConfirmed = ({ atMs, tookMs }: SeenCall): boolean => atMs + tookMs <= footprint.example.answer.tookMs
+  const answeredMs = footprint.example.answer.tookMs
+  const isConfirmed = ({ atMs, tookMs, stream }: SeenCall): boolean =>
+    atMs < answeredMs && atMs + tookMs <= answeredMs + (stream === undefined ? 0 : NOTED_WITHIN_MS)
   const keeping = footprint.writes.filter(
     (call) => (callsApplication(call) && isConfirmed(call)) || isLeftWaiting(call, footprint.calls),
   )

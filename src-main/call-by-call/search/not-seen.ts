@@ -10,6 +10,7 @@ import type { Attempt } from '@shared/run/records/attempt'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'
 import { type UnreadLink, unreadSentences } from '@shared/protocols/unread'
 import { briefName, handsWorkOn } from './calls'
+import { isSimilar } from './candidates'
 import { effectKey } from './columns'
 import { isRowUpdate, nameOf } from './effects'
 import { isShown } from './extent'
@@ -160,7 +161,8 @@ function ofRequest({ name, learning, footprint, trials }: RequestSurvey, plan: P
     const answer = attempts.at(-1)!.again?.answer
     return state === 'failed_cleanly' && answer && answer.outcome !== 'ok' && isMisleading(answer) ? answer : []
   })
-  const [given, ...similar] = plan.callByCall!.faults ? trials : []
+  const [given, ...others] = plan.callByCall!.faults ? trials : []
+  const similar = others.filter(({ faults }) => isSimilar(faults[0]!, given!.faults[0]!))
   const gone = similar.length > 0 && given!.state === 'not_hit' ? given!.faults[0] : undefined
   return [
     ...(footprint.calls.length === 0 && trials.length === 0 ? [say.noCalls(name)] : []),

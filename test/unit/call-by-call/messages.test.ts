@@ -1,6 +1,7 @@
 /** What the judge makes of messages and gRPC calls whose work no store shows. `bakery.test.ts` has real runs. */
 import { describe, expect, it } from 'vitest'
 import { translated } from '@shared/languages/translated'
+import { candidatesOf } from '../../../src-main/call-by-call/search/candidates'
 import { explainLoss, linksAwaitingMessages } from '../../../src-main/call-by-call/search/messages'
 import { call, lostAnswer, lostCall, Run, sent } from './recorded-attempts'
 
@@ -184,6 +185,24 @@ describe('a gRPC call', () => {
     const { requests, notSeen } = new Run().learns('pay', sendings).judged()
     expect(requests[0]!.footprint!.effects.map(({ name }) => name)).toEqual(['GRPC /Till/Charge', 'GRPC /Till/Notify'])
     expect(notSeen).toContain('nothing shows that these calls change anything: GRPC /Till/Price')
+  })
+
+  it.each([
+    ['ends before the answer', { atMs: 1, tookMs: 2 }, true],
+    ['is noted just after the answer', { atMs: 1, tookMs: 6, stream: 1 }, true],
+    ['has no stream, and ends just after the answer', { atMs: 1, tookMs: 6 }, false],
+    ['ends long after the answer', { atMs: 1, tookMs: 200, stream: 1 }, false],
+    ['begins after the answer', { atMs: 6, tookMs: 1, stream: 1 }, false],
+  ])('leads to a restart of its service only if the user has waited for it: it %s', (_when, times, isRestarted) => {
+    const { calls } = sent(200, [{ ...grpc('Like', {}), ...times }])
+    const example = { answer: { tookMs: 5 } }
+    const candidates = candidatesOf([], {
+      section: { faults: null, as: 'reset', late: [] },
+      footprint: { calls, writes: calls, effects: [], views: ['likes'], example, background: { calls: new Map() } },
+      request: { name: 'like', to: 'app' },
+      cluster: { services: [{ name: 'till', control: 'signals' }] },
+    } as never)
+    expect(candidates.flat().some(({ fault }) => fault === 'restart-callee')).toBe(isRestarted)
   })
 
   it('has only read if its service has used a store and left it as it was', () => {

@@ -271,6 +271,14 @@ describe('a given fault whose call is not made', () => {
     })
   })
 
+  it('does not count another kind of fault under `also` as the same fault on another call', () => {
+    const also = [{ link: order.link, call: order.call, nth: 1, fault: 'lost-answer' }]
+    const run = missing().tries(sent(500, [user, lostAnswer(order)]), usual)
+    expect(run.judged({ faults: [gone], also }).notSeen).not.toContain('the same fault was tried')
+    run.tries(sent(500, [lostCall(user)]), usual)
+    expect(run.judged({ faults: [gone], also, orSimilar: true }).notSeen).toContain('tried on 1 other call of app')
+  })
+
   it('holds with orSimilar only when each other call of its caller has been broken', () => {
     const section = { faults: [gone], orSimilar: true }
     const run = missing().tries(sent(500, [lostCall(user)]), usual)
