@@ -16,6 +16,7 @@ import { openStore } from '../../../src-main/store/store'
 import { measureCall } from '../../../src-main/timeouts/analysis/calls'
 import { measureDeadline } from '../../../src-main/timeouts/analysis/deadlines'
 import { findFlags } from '../../../src-main/timeouts/analysis/flags'
+import { judgeTimeouts } from '../../../src-main/timeouts/analysis/judge'
 import { nestCalls } from '../../../src-main/timeouts/analysis/nesting'
 import type { Survey } from '../../../src-main/timeouts/analysis/survey'
 import { traceRound } from '../../../src-main/timeouts/analysis/traces'
@@ -135,18 +136,36 @@ it('a brief measurement has the exit of a consumer whose delivery was reset', ()
   expect(damageWith(false)).toEqual([])
 })
 
+function opened(record: string) {
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
+  const store = openStore(unpackRecord(record, folder))
+  onTestFinished(() => {
+    store.close()
+    rmSync(folder, { recursive: true })
+  })
+  const records = store.openRecords(store.listRuns(() => false)[0]!.run)
+  return { records, plan: parsePlan(records.header.planText, noDescriptions).plan! }
+}
+
+it.each([
+  ['the caller', ['web'], ['web->cache']],
+  ['another service', ['brittle'], []],
+  ['no service', [], []],
+])('closed idle connections are blamed only for an exit of their caller: %s exits', (_who, services, links) => {
+  const { records, plan } = opened('timeouts/failures')
+  const end = records.rounds!.at(-1)!
+  const exits = services.map((service) => ({ service, atMs: 20 }))
+  const rounds = records.rounds!.toSpliced(-1, 0, { ...end, purpose: 'aside', closed: 'web->cache', exits })
+  const judged = judgeTimeouts(plan, rounds, 'COMPLETED')
+  expect(judged.links.filter((one) => one.exits_when_closed).map((one) => one.link)).toEqual(links)
+  expect(judged.not_measured).toEqual([])
+})
+
 describe('a measurement that ends early', () => {
   function judgeUnfinished(end: RunEnd, record = 'timeouts/mistakes') {
-    const folder = mkdtempSync(join(tmpdir(), 'faultline-test-'))
-    const store = openStore(unpackRecord(record, folder))
-    onTestFinished(() => {
-      store.close()
-      rmSync(folder, { recursive: true })
-    })
-    const records = store.openRecords(store.listRuns(() => false)[0]!.run)
+    const { records, plan } = opened(record)
     const rounds = records.rounds!.filter(({ purpose }) => purpose !== 'end')
-    const { plan } = parsePlan(records.header.planText, noDescriptions)
-    return judge({ ...records, rounds, closing: { ...records.closing!, end } }, plan!)
+    return judge({ ...records, rounds, closing: { ...records.closing!, end } }, plan)
   }
 
   it('counts its flags, and names the budget and how to raise it', () => {
