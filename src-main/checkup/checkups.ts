@@ -3,7 +3,13 @@ import type { CheckupPreview } from '@shared/api/checkups'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
-import { type Checkup, type CheckupEntry, type CheckupSubject, isSelected } from '@shared/checkup/checkup'
+import {
+  type Checkup,
+  type CheckupEntry,
+  type CheckupProgress,
+  type CheckupSubject,
+  isSelected,
+} from '@shared/checkup/checkup'
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import type { StudyHeader, StudyRuns } from '@shared/run/studies/study'
@@ -88,7 +94,27 @@ export async function usableRemedies({ plan, systems }: Examined): Promise<Remed
   return usable
 }
 
-export type CheckupRequest = Omit<RunStudyRequest<Checkup>, 'title' | 'seeds' | 'planText' | 'addsTo'>
+export type CheckupRequest = Omit<RunStudyRequest<Checkup>, 'title' | 'seeds' | 'planText' | 'addsTo'> & {
+  /** is called between the rounds of the run `timeouts`, with all that it has shown for certain */
+  onEarly?: (weaknesses: NonNullable<CheckupProgress['early']>) => void
+}
+
+/** Returns the listeners for the window, which gets no frames of a study's runs. */
+export function sendingProgress(
+  send: (progress: CheckupProgress) => void,
+): Required<Pick<CheckupRequest, 'onProgress' | 'onEarly' | 'onResult'>> {
+  let latest: CheckupProgress | undefined
+  let early: NonNullable<CheckupProgress['early']> = []
+  return {
+    onProgress: (progress, result) => send((latest = { ...progress, kind: 'checkup', result, early })),
+    onEarly(now) {
+      if (now.length === early.length && now.every(({ id }, at) => id === early[at]!.id)) return
+      early = now
+      if (latest) send({ ...latest, early })
+    },
+    onResult: () => void (early = []),
+  }
+}
 
 /** A check-up that its budget has ended continues with a larger budget, or without one. */
 export function checkupStudy(examined: Examined, remedies: Remedy[], request: CheckupRequest): RunStudy<Checkup> {
@@ -103,7 +129,11 @@ export function checkupStudy(examined: Examined, remedies: Remedy[], request: Ch
   const name = descriptionFor(plan, examined.systems)?.name ?? subject.system
   return new RunStudy(design, {
     ...request,
-    weaknessesIn: design.weaknessesIn,
+    weaknessesIn(soFar) {
+      const early = design.weaknessesIn(soFar)
+      request.onEarly?.(early)
+      return early
+    },
     // The code has changed since, so a recheck continues nothing. With its own title, nothing continues it either.
     ...(subject.again ? { title: texts.recheck.title(name), isNew: true } : { title: plan.title }),
     planText: `${text}${SUBJECT_KEY}: ${JSON.stringify(subject)}\n`,

@@ -15,7 +15,15 @@ import type { CheckupSubject } from '@shared/checkup/checkup'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { answerRequests, endWith, send } from './answering'
 import { Archive } from '../run/archive/archive'
-import { checkupPlanText, checkupStudy, examineSystem, subjectOf, usableRemedies, wasStrict } from '../checkup/checkups'
+import {
+  checkupPlanText,
+  checkupStudy,
+  examineSystem,
+  sendingProgress,
+  subjectOf,
+  usableRemedies,
+  wasStrict,
+} from '../checkup/checkups'
 import { asRecheck, chooseWeaknesses, requireWeaknesses } from '../checkup/history'
 import { Comparisons } from '../studies/compare/comparisons'
 import { type Drill, DrillLibrary, drillOfText } from '../drills/library'
@@ -124,7 +132,7 @@ async function boot(): Promise<void> {
       const isStrict = continued !== undefined && wasStrict(store, continued)
       return checkupStudy({ ...examined, isStrict }, await usableRemedies(examined), {
         ...{ store, data, continued },
-        onProgress: (progress, result) => send({ study: { ...progress, kind: 'checkup', result } }),
+        ...sendingProgress((progress) => send({ study: progress })),
       })
     })
     return { checkup }

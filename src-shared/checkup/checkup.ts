@@ -154,7 +154,12 @@ export interface Checkup extends WithBlindSpots {
   rows: CheckupRow[]
 }
 
-export type CheckupProgress = StudyProgress & { kind: 'checkup'; result: Checkup }
+export type CheckupProgress = StudyProgress & {
+  kind: 'checkup'
+  result: Checkup
+  /** what the run in progress has shown for certain. The result has it only after that run */
+  early?: Pick<Weakness, 'id' | 'title'>[]
+}
 
 /** An entry in the list of stored check-ups. Without a result, it is in progress or was cut off. */
 export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {

@@ -44,11 +44,6 @@ watch(
     </p>
     <p class="soft small">{{ say.note }}</p>
   </PanelBox>
-  <PanelBox v-if="frame.weaknesses?.length" class="rigid" :title="texts.callReport.screen.findings">
-    <ul class="bullets" aria-live="polite">
-      <li v-for="{ id, title } in frame.weaknesses" :key="id">{{ translated(title) }}</li>
-    </ul>
-  </PanelBox>
   <PanelBox v-if="frame.phase === 'preflight'" :title="t.live.preflight"><PreflightSteps /></PanelBox>
   <PanelBox v-else-if="steps.length > 0" :title="say.steps">
     <ol class="divided">
