@@ -70,6 +70,8 @@ export interface CallByCall {
   timeoutMs: number
   /** how long the engine waits for work that is done later, before an effect counts as lost */
   settleMs: number
+  /** the same after a fault, if a service polls a store and so may make up for it. A shorter time than `settleMs` has no effect */
+  repairMs: number
   /** No attempt begins after this time, or after this many attempts. */
   budget: { timeMs: number; attempts: number }
 }

@@ -18,6 +18,8 @@ export interface Timeouts {
   not_measured: NotMeasured[]
   /** one for each request and each link that it uses. Only with `ask: failures` */
   uses?: LinkUse[]
+  /** only with `ask: failures`: the idle system makes calls, such as polls */
+  has_background?: true
   /** the services that have exited, and that their restart policy would have started again; absent = none */
   restarted_by_policy?: string[]
   /** the range of each timeout, and a value in it */

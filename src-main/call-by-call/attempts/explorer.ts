@@ -151,6 +151,10 @@ export class Explorer {
     }
     const footprint = surveyOf(this.plan, this.attempts).requests.find((one) => one.name === name)!.footprint
     const views = varied === undefined ? await this.beginViews(request, footprint) : undefined
+    // A service that polls a store may find what a fault has left undone.
+    const mayRepair =
+      faults.length > 0 && [...(footprint?.background.calls.values() ?? [])].some(({ isPoll }) => isPoll)
+    const restMs = Math.max(this.section.settleMs, mayRepair ? this.section.repairMs : 0)
     const watch = async (order: Pick<TryOrder, 'faults' | 'role'>, earlier: readonly Try[]) => {
       const unrestOf = (sent: Try): string | null => footprint && describeUnrest([...earlier, sent], footprint)
       const keyOf = (unrest: string | null): string => JSON.stringify([name, faults.map(victimOf), unrest])
@@ -162,10 +166,10 @@ export class Explorer {
         ...order,
         until,
         views,
-        ...(footprint && { isAtRest, usual: footprint.calls }),
+        ...(footprint && { isAtRest, restMs, usual: footprint.calls }),
       })
       const { watchedMs, isQuiet, views: asked = [] } = tried.sent
-      if (faults.length === 0 || watchedMs < this.section.settleMs || !isQuiet) return tried
+      if (faults.length === 0 || watchedMs < restMs || !isQuiet) return tried
       // The stores are waited for first, and then each reading request in turn.
       for (let count = 0; count <= asked.length; count++)
         this.lasting.add(keyOf(unrestOf({ ...tried.sent, views: asked.slice(0, count) })))

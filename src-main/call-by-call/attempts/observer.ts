@@ -48,8 +48,10 @@ export interface TryOrder {
   role: 'first' | 'repeat' | 'varied' | 'aside'
   /** The system may still be broken, so the try says nothing about the pace of its request. */
   isProbe?: true
-  /** Whether the data shows that the work is over. Until then the try is watched on, for at most `settleMs` */
+  /** Whether the data shows that the work is over. Until then the try is watched on, for at most `restMs` */
   isAtRest?: ((sent: Try) => boolean) | undefined
+  /** absent = `settleMs` */
+  restMs?: number
   /** the calls that the request makes without a fault, once they are known */
   usual?: readonly SeenCall[]
   /** the reading requests to ask afterwards */
@@ -144,7 +146,7 @@ export class Observer {
 
   private async watch(request: Sendable, order: TryOrder) {
     const { halt, nodes, section } = this
-    const { faults = [], until, role, isAtRest, usual = [] } = order
+    const { faults = [], until, role, isAtRest, restMs, usual = [] } = order
     await nodes.bringBack()
     const readings: Committed[] = []
     const read = async (): Promise<DataSeen> => {
@@ -165,7 +167,7 @@ export class Observer {
       answer,
       isQuiet,
     })
-    const settledMs = (): number => Math.max(answeredMs, moment.restartedMs ?? 0) + section.settleMs
+    const settledMs = (afterMs = section.settleMs): number => Math.max(answeredMs, moment.restartedMs ?? 0) + afterMs
     const watching: Watching<DataSeen> = {
       nowMs: () => window.nowMs(),
       wait: (ms) => halt.orAfter(ms),
@@ -174,11 +176,12 @@ export class Observer {
         return Math.max(quietFromMs(moment, knowledge), until === 'settled' ? settledMs() : 0)
       },
       read,
-      isFinal: (after, readMs) => isAtRest === undefined || readMs >= settledMs() || isAtRest(sentWith(after, true)),
+      isFinal: (after, readMs) =>
+        isAtRest === undefined || readMs >= settledMs(restMs) || isAtRest(sentWith(after, true)),
       readsEarly: isAtRest !== undefined,
     }
     // A silent call has to outlast its caller's timeout.
-    const limitMs = section.timeoutMs + section.settleMs
+    const limitMs = section.timeoutMs + (restMs ?? section.settleMs)
     const watchFrom = (sinceMs: number): Promise<DataSeen | null> =>
       readWhenQuiet(
         watching,

@@ -3,6 +3,7 @@ import { calleeOf, callerOf, type CallName } from '@shared/call-by-call/settings
 import type { SeenCall } from '@shared/run/records/attempt'
 import { serviceAnswerOf } from '@shared/run/records/call-outcomes'
 import { type ProtocolTraits, traitsOf } from '@shared/protocols/protocols'
+import { meantStatus } from '@shared/protocols/rpc/errors'
 
 const START_OF_WRITE = /^(?:UPDATE(?: ONLY)?|(?:INSERT|REPLACE)(?: IGNORE)? INTO|DELETE FROM) [^\s(]+/i
 const BRIEF_MAX = 60
@@ -76,4 +77,16 @@ export function briefName(call: string): string {
   const read = /^SELECT .*?\bFROM ([^\s(),]+)/is.exec(call)?.[1]
   const brief = read === undefined ? START_OF_WRITE.exec(call)?.[0] : `SELECT … FROM ${read}`
   return brief?.replace(/["`]/g, '') ?? (call.length > BRIEF_MAX ? `${call.slice(0, BRIEF_MAX)}…` : call)
+}
+
+/** Follows a failure towards the user, as long as each service passes it on to its own caller. */
+export function outermostFailure(failed: SeenCall, calls: readonly SeenCall[]): SeenCall {
+  const outer = calls
+    .slice(0, calls.indexOf(failed))
+    .findLast(
+      (one) =>
+        callsApplication(one) && calleeOf(one.link) === callerOf(failed.link) && one.atMs + one.tookMs >= failed.atMs,
+    )
+  const hasFailed = outer !== undefined && (outer.ending !== 'answered' || meantStatus(outer) >= 400)
+  return hasFailed ? outermostFailure(outer, calls) : failed
 }

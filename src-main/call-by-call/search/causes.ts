@@ -4,9 +4,17 @@
  */
 import { calleeOf, callerOf, restartedBy, victimOf } from '@shared/call-by-call/settings'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
-import { meantStatus } from '@shared/protocols/rpc/errors'
 import { FINDING_KINDS } from '@shared/vocabulary/call-by-call'
-import { callsApplication, isInTransaction, isProminent, isPublish, nameKey, wasAccepted, wasCommitted } from './calls'
+import {
+  callsApplication,
+  isInTransaction,
+  isProminent,
+  isPublish,
+  nameKey,
+  outermostFailure,
+  wasAccepted,
+  wasCommitted,
+} from './calls'
 import { effectKey } from './columns'
 import type { Footprint } from './footprint'
 import { explainLoss, type LostMessage } from './messages'
@@ -154,18 +162,6 @@ export function resentCalls({ calls }: Try, footprint: Footprint): { call: SeenC
     const isWrite = named(footprint.writes).length > 0
     return retry && isWrite && call.atMs >= 0 && usual > 0 && named(work).length > usual ? { call, retry } : []
   })
-}
-
-/** Follows a failure towards the user, as long as each service passes it on to its own caller. */
-function outermostFailure(failed: SeenCall, calls: readonly SeenCall[]): SeenCall {
-  const outer = calls
-    .slice(0, calls.indexOf(failed))
-    .findLast(
-      (one) =>
-        callsApplication(one) && calleeOf(one.link) === callerOf(failed.link) && one.atMs + one.tookMs >= failed.atMs,
-    )
-  const hasFailed = outer !== undefined && (outer.ending !== 'answered' || meantStatus(outer) >= 400)
-  return hasFailed ? outermostFailure(outer, calls) : failed
 }
 
 /** Returns the store that a service writes to several times in a row, if it has made only the first of these writes. */

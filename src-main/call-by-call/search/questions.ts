@@ -3,7 +3,7 @@ import { calleeOf } from '@shared/call-by-call/settings'
 import type { Effect } from '@shared/call-by-call/effects'
 import type { SeenCall, Try } from '@shared/run/records/attempt'
 import type { Doubt } from '@shared/vocabulary/call-by-call'
-import { briefName, callsApplication } from './calls'
+import { briefName, callsApplication, outermostFailure } from './calls'
 import { effectKey } from './columns'
 import { unusualChanges } from './doubts'
 import { nameOf } from './effects'
@@ -35,7 +35,7 @@ export function questionAbout(suspicion: Suspicion, sent: Try, footprint: Footpr
     }
   }
   const broken = sent.calls.findLast(({ hitBy }) => hitBy !== undefined)
-  if (broken && lacking.length > 0 && isFallback(broken, sent, footprint)) {
+  if (broken && lacking.length > 0 && isFallback(outermostFailure(broken, sent.calls), sent, footprint)) {
     const about = briefName(broken.call)
     return { doubt: 'fallback', about, fate: 'missing', entry: { finding: kind, call: about } }
   }

@@ -39,6 +39,9 @@ const BUDGET_SHARE = 0.4
 /** How long the search waits for an effect in a system that does all its work at once. */
 const SHORT_SETTLE_MS = 1_000
 
+/** Sweeps and outboxes that run every few seconds have had their turn by then. */
+const REPAIR = { repair: formatDuration(8_000) }
+
 /** Which calls a run asks about; absent = all. */
 export type Scope = Partial<Omit<Extract<Retest, { kind: 'timeouts' }>, 'kind'>>
 
@@ -92,6 +95,7 @@ const SEARCH: Experiment = {
       requests: requestNames(basis),
       ...(late.length > 0 && { late }),
       ...(basis.timeouts && isPrompt(basis.timeouts, basis) && { settle: formatDuration(SHORT_SETTLE_MS) }),
+      ...REPAIR,
       budget: { time: formatDuration(SEARCH.lengthMs(basis)) },
     })
   },
@@ -111,6 +115,7 @@ export const searchAgain = (
       faults,
       ...(also && { also }),
       orSimilar: true,
+      ...REPAIR,
     }),
 })
 
@@ -137,6 +142,7 @@ function isPrompt(timeouts: Timeouts, basis: Basis): boolean {
     (!row.no_wait && row.at_ms < SHORT_SETTLE_MS / 4 && figuresOf(timeouts, row)?.after.reset?.attempts === 1)
   const callsOf = (request: string) => timeouts.requests.find(({ name }) => name === request)?.calls
   return (
+    !timeouts.has_background &&
     !basis.plan.cluster.services.some(({ isWorker }) => isWorker) &&
     timeouts.links.every(({ calls }) => calls.every(({ request, no_wait }) => request !== null && !no_wait)) &&
     requestNames(basis).every((request) => callsOf(request)?.every(isOverAtOnce))

@@ -104,6 +104,9 @@ function whyNeedless(facts: Facts, failures: Outcome[]): Reason | undefined {
  */
 function survivesOtherFault(facts: Facts, failures: Outcome[]): Reason | undefined {
   const { request, link } = failures[0]!
+  // Behind a cache, a request may get by with an old copy, and fail for a key that has none.
+  const use = facts.timeouts.uses?.find((one) => one.request === request && one.link === link)
+  if (use?.cached_in !== undefined) return undefined
   const showsFallback = ({ kind, subject }: Outcome): boolean => {
     // The silence of a link is only that of some of its calls.
     if (subject ? !failures.some((one) => one.subject === subject) : kind === 'silence') return false

@@ -111,12 +111,15 @@ export function findInnerTimeouts(facts: Facts, subject: Subject): Fact[] {
   const isWasteful = goesOn.after_caller !== false && isLonger(wholeWaitMs(subject.call)!, OUTLASTING_FACTOR * outerMs)
   const { failed, spared } = aroundSilence(facts, subject)
   if (!isWasteful && !spared) return []
+  // One timeout serves all requests. It may be right for another outer call, which waits for longer.
+  const suitsAnother = subject.longestOuterMs > outerMs && !isLonger(wholeWaitMs(subject.call)!, subject.longestOuterMs)
   return [
     {
       ...waitOn(facts, subject, title.innerTimeout(...endsOf(link))),
       kind: 'inner-timeout',
       seen: [flag.sentence, ...[failed, spared].flatMap((one) => (one ? tellOutcome(one) : []))],
       told: failed?.request,
+      isExpected: suitsAnother && !spared,
       advice: message.timeouts.remedies[flag.kind],
       undoesFallback: spared?.request,
       isFlagged: true,

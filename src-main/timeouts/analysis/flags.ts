@@ -45,6 +45,8 @@ export interface Subject {
   sent: Message
   /** of the calls that wait for it in any request, the one with the shortest timeout */
   outer: { link: string; caller: string; timeoutMs: number } | null
+  /** the longest of their timeouts; 0 = none is known */
+  longestOuterMs: number
 }
 
 const RULES: Record<TimeoutFlagKind, (subject: Subject) => Found> = {
@@ -184,6 +186,7 @@ export function subjectOf(call: CallTimeouts, link: LinkTimeouts, measured: Meas
         : callTo(briefName(call.call), calleeOf(link.link)),
     name: callTo(isByRoute ? call.call : null, calleeOf(link.link)),
     outer,
+    longestOuterMs: Math.max(0, ...limits.map(({ timeoutMs }) => timeoutMs)),
   }
 }
 

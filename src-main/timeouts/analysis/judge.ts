@@ -62,6 +62,7 @@ export function judgeTimeouts(
     ...(isBrief && { uses: measureUses(survey, wanted) }),
     ...(section.slow === null && isComplete && { advice: adviseOn(measured, plan) }),
     inconclusive: wanted.length === 0 ? say.noLinks : links.length === 0 && !isOverBudget ? say.nothing : early,
+    ...(section.ask === 'failures' && survey.background.size > 0 && { has_background: true }),
     longest_ms: section.longestMs,
     longest_wait_ms: Math.max(0, ...waitsMs),
     took_ms: first && last ? Math.round((last.atNs - first.atNs) / 1e6 + last.tookMs) : 0,

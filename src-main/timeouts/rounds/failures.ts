@@ -170,7 +170,8 @@ export class FailureQuestions {
       if (bench.isOver) return
       const target = own.find(({ isCached }) => !isCached) ?? own[0]!
       // A pool may have closed its connections meanwhile.
-      if (target.request !== null) await bench.untilWorking(target.request, { keys: [keyOf(target)] })
+      if (target.request !== null && !bench.broken.has(target.request))
+        await bench.untilWorking(target.request, { keys: [keyOf(target)] })
       bench.listener.step(say.closingIdle(link))
       using round = await bench.open('aside')
       bench.takeCrashed()

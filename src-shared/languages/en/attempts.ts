@@ -10,6 +10,7 @@ export const attempts = {
     late: 'links whose answers are also lost in silence, so that the caller’s timeout ends the call',
     as: 'what a caller notices of a lost call or answer; with `silence`, each fault lasts until a timeout',
     timeout: 'how long the user waits for an answer',
+    repair: 'how long a service that polls a store may take to make up for a fault, if that is longer than `settle`',
     settle: 'how long work that is done later may take before it counts as lost',
     budget: 'ends the search early; the result says what was not tried',
     time: 'no attempt begins after this time',

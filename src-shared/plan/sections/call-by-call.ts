@@ -28,6 +28,7 @@ const fields = {
   as: { ...choice({ help: help.as, options: LOSSES }), initial: 'reset' as const },
   timeout: { ...duration({ help: help.timeout, min: 100, max: 600_000, usual: 's' }), initial: 10_000 },
   settle: { ...duration({ help: help.settle, min: 100, max: 600_000, usual: 's' }), initial: 3_000 },
+  repair: { ...duration({ help: help.repair, min: 0, max: 600_000, usual: 's' }), initial: 0 },
 }
 
 const budgetFields = {

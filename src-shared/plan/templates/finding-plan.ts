@@ -10,7 +10,7 @@ import { inLine, NO_FINDING } from './call-by-call'
 const say = message.footprints.plan
 
 /** These say how the system is watched, so the finding needs the same values. */
-const KEPT = ['timeout', 'settle']
+const KEPT = ['timeout', 'settle', 'repair']
 
 const NO_QUESTION = '{ metric: effects.questions, is: "== 0" }'
 

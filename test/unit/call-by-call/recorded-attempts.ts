@@ -110,6 +110,7 @@ export class Run {
       orSimilar: false,
       as: 'reset',
       late: [],
+      repairMs: 0,
       ...section,
     }
     const plan = { callByCall, workload: { requests: this.requests }, cluster: { services: [] } } as unknown as Plan

@@ -513,3 +513,25 @@ describe('the matrix and the proposed needs', () => {
     expect(withLaterRuns(matrix!, { weaknesses }).requests[0]!.cells).toEqual([cell])
   })
 })
+
+describe('a well-built system', () => {
+  const discoveriesIn = async (...drawn: Parameters<typeof concludeFrom>) =>
+    (await concludeFrom(...drawn)).weaknesses.flatMap(({ id, is_expected }) => (is_expected ? [] : id))
+
+  it('may give a store more time than an optional call has, if another call has enough', async () => {
+    const db: DrawnCall = { link: 'api->db', protocol: 'postgresql', timeoutMs: 750 }
+    const page = [{ link: 'web->api', call: 'GET /extra', timeoutMs: 250, inner: [db] }]
+    const item = [{ link: 'web->api', timeoutMs: 1_000, inner: [db] }]
+    expect([await discoveriesIn({ page }), await discoveriesIn({ page, item })]).toEqual([
+      ['inner-timeout:api->db'],
+      [],
+    ])
+  })
+
+  it('may get by with an old copy behind a cache, and fail without one', async () => {
+    const requests = { page: [{ link: 'web->stock', after: { silence: { user: GOOD } } }] }
+    const uses = drawTimeouts(requests).uses!.map((use) => ({ ...use, cached_in: 'web->cache' }))
+    expect(await discoveriesIn(requests)).toEqual(['fallback-gap:web->stock'])
+    expect(await discoveriesIn(requests, { more: { uses } })).toEqual([])
+  })
+})
