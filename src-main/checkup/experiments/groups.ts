@@ -5,6 +5,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
+import type { Report } from '@shared/run/report'
 import { MARGIN_MS } from '../base-plan'
 import { isBystander } from '../facts/uses'
 import { always, withoutMeasured } from './expectations'
@@ -35,7 +36,7 @@ export function inGroups(all: readonly Experiment[], plan: Plan, seen: EarlierRe
     const members = all.filter((one): one is Member => one.group?.id === id)
     if (members.length === 0) return []
     const isAlone = members.length === 1
-    const own = { service: null, members: members.map((one) => one.id), onlyIfNamed: isAlone }
+    const own = { service: null, members: members.map((one) => one.id), onlyIfNamed: isAlone, whyUnmet: whyTooMany }
     const group = { ...GROUPS[id](id, members), ...own, ...afterFacts({ plan }) }
     const { followers, ...rest } = isAlone ? { followers: members } : followersOf(group, members, plan, seen)
     // An only member has its turn right after the groups that are as likely to find something as its own.
@@ -67,6 +68,9 @@ function followersOf(
   const blamed = members.filter((one) => suspects.includes(one) && !open.includes(one))
   return blamed.length > 1 ? { followers: open, blamesMembers: true } : { followers: suspects }
 }
+
+/** Starting many services at once can stall a small computer. The members then run instead. */
+const whyTooMany = ({ valid }: Report): Message | null => (valid ? null : message.linkExperiments.tooMany)
 
 const linksOf = (members: readonly Member[]): string[] => members.flatMap(({ group }) => group.links)
 

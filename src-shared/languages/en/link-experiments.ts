@@ -45,6 +45,7 @@ export const linkExperiments = {
   keptUp: (perS: number) =>
     `The system kept up with ${plural(perS, 'request')} per second. It was not overloaded, so this doesn’t show whether it recovers from overload.`,
   notSent: 'This computer was too busy to send the additional load in time.',
+  tooMany: 'This computer was too busy for so many faults at once, so each has an experiment of its own.',
   causeIn: (ids: string[]) => `The cause is named under ${listed(ids)}.`,
   causeOpen: (ids: string[]) => `The cause is not known until ${listed(ids)} ${ids.length === 1 ? 'has' : 'have'} run.`,
   /** only in stored check-ups */

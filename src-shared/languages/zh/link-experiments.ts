@@ -39,6 +39,7 @@ export const linkExperiments: typeof en.linkExperiments = {
   recovered: (ms) => `故障结束 ${duration(ms)} 后服务恢复。`,
   keptUp: (perS) => `系统扛住了每秒 ${perS} 个请求，并未过载，因此无法说明它能否从过载中恢复。`,
   notSent: '本机太忙，未能按时发出增加的负载。',
+  tooMany: '本机太忙，无法同时注入这么多故障，所以每个故障单独做一次实验。',
   causeIn: (ids) => `原因见 ${listed(ids)}。`,
   causeOpen: (ids) => `要等 ${listed(ids)} 运行之后才能确定原因。`,
   knownFrom: (ids) => `${listed(ids)} 已经暴露的问题不再重复判定。`,

@@ -142,6 +142,12 @@ describe('a caller that single requests have shown not to reconnect', () => {
   })
 })
 
+it('a group that stalls the computer twice leaves the answer to its members', async () => {
+  const { ran, result } = await checked({ [GROUP]: { valid: false } })
+  expect(ran(/dead-connections/)).toEqual([GROUP, GROUP, 'db-dead-connections', MEMBER])
+  expect(result.answer).toBe('passed')
+})
+
 it('all members run if their group could not be judged', async () => {
   const { ran } = await checked({ [GROUP]: { notShown: 'it was weaker' } })
   expect(ran(/^(db|cache)-dead-connections/)).toEqual(['db-dead-connections', MEMBER])
