@@ -48,8 +48,13 @@ export function matchesOf(weakness: Weakness, own: Checkup, { weaknesses: others
   // Two links can share the id `*->db`, so only a shared fault of a search makes a match.
   const sharesFault = (one: Weakness): boolean =>
     one.retest?.kind === 'call-by-call' && (one.other_ids ?? []).some((id) => weakness.other_ids?.includes(id))
-  // One that stood beside it has its own entry. Only a search can later find that both are one bug.
-  const candidates = others.filter((one) => one.retest?.kind === 'call-by-call' || !idsOf(siblings).includes(one.id))
+  // One that stood beside it has its own entry, unless a later check-up has found that both are one bug.
+  const hasAbsorbed = (one: Weakness): boolean =>
+    one.retest?.kind === 'call-by-call' ||
+    (one.other_ids?.includes(weakness.id) === true &&
+      !siblings.some(({ id, other_ids: ids }) => id === one.id && ids?.includes(weakness.id)) &&
+      findingRank(one.finding) <= findingRank(weakness.finding))
+  const candidates = others.filter((one) => hasAbsorbed(one) || !idsOf(siblings).includes(one.id))
   const named = candidates.filter(
     (one) => namesIt(one, others, weakness, siblings) || namesIt(weakness, siblings, one, others),
   )

@@ -326,3 +326,10 @@ it('an ordinary check-up says what is gone, what is back, and what it has not ex
     /Gone: Title of dead-conn.*\n.*Back: Title of long-wait.*\n.*not examined this time: Title of .done-twice/,
   )
 })
+
+it('a weakness that has joined the one beside it is still there', () => {
+  const wait = fromFacts('long-wait', 'web->db')
+  const joined = { ...wait, other_ids: [STUCK.id], finding: 'no-recovery' as const }
+  const answerWith = (later: Weakness) => presenceOf(STUCK, checkupWith([STUCK, wait]), checkupWith([later])).answer
+  expect([answerWith(joined), answerWith(wait)]).toEqual(['still-there', 'gone'])
+})

@@ -10,13 +10,14 @@ const ALLOWED = [
   'src-main/checkup/',
   'src-main/export/chaos-mesh',
   'src-renderer/screens/live/serviceActions.ts',
-  // They have kinds of their own with the same names: of attempts, questions, simulated faults, failpoints, loads and actions.
+  // They have kinds of their own with the same names: of attempts, questions, simulated faults, failpoints, loads, actions and retests.
   'src-main/call-by-call/',
   'src-main/cluster/node-process.ts',
   'src-main/load/schedule.ts',
   'src-main/raft/',
   'src-main/tap/',
   'src-main/timeouts/',
+  'src-shared/checkup/history/presence.ts',
   'src-shared/result/charts/sequence.ts',
   // Each has a rule or a sentence about one fault, which a trait would only rename.
   'src-main/faults/exercise.ts',
