@@ -9,6 +9,7 @@ import type { LastingDamage } from '@shared/timeouts/timeouts'
 import type { WeaknessKind } from '@shared/vocabulary/checkup'
 import { flagOf, type Subject } from '../../timeouts/analysis/flags'
 import { isWorker } from '../paths'
+import { IN_FAILED_TRANSACTION, WAIT_MS_MIN } from '../weaknesses/evidence'
 import {
   experimentsFor,
   type Fact,
@@ -55,11 +56,6 @@ export function findExits(facts: Facts, subject: Subject): Fact[] {
     }
   })
 }
-
-/** PostgreSQL refuses all statements in a transaction that has failed. */
-const IN_FAILED_TRANSACTION = '25P02'
-/** A request that a proxy in front ends after this time has waited too. */
-const WAIT_MS_MIN = 1_000
 
 /**
  * A request goes on failing after the fault. If an outer link or the one before a fallback falls silent in the same way,

@@ -49,7 +49,9 @@ export const hurtAfterwards = (report: Report): RequestImpact[] =>
   (aftermathIn(report)?.requests ?? []).filter(isHurt).sort((a, b) => badRequestShare(b) - badRequestShare(a))
 
 /** A request that a proxy in front ends after this time has waited too. */
-const WAIT_MS_MIN = 1_000
+export const WAIT_MS_MIN = 1_000
+/** PostgreSQL refuses all statements in a transaction that has failed. */
+export const IN_FAILED_TRANSACTION = '25P02'
 
 /** Whether the first of these requests waits, instead of failing at once. */
 export const areWaiting = ([worst]: readonly RequestImpact[]): boolean =>

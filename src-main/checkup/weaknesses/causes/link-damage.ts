@@ -7,7 +7,16 @@ import { linkDuring, linkIn } from '../../experiments/earlier'
 import { linksTowards } from '../../paths'
 import { only } from '../broken'
 import { type Case, unrecovered } from '../cause'
-import { aftermathIn, callOrder, factsOf, getsByWithout, stillFailing, usesLink, usesService } from '../evidence'
+import {
+  aftermathIn,
+  callOrder,
+  factsOf,
+  getsByWithout,
+  stillFailing,
+  usesLink,
+  usesService,
+  IN_FAILED_TRANSACTION,
+} from '../evidence'
 import { deadServices } from './exits'
 import { forgetful } from './stops'
 
@@ -77,9 +86,6 @@ function follows(link: string, { kind }: Damage, other: string, request: string 
 
 const linkAfter = (link: string, { report }: Case): Aftermath['links'][number] | undefined =>
   aftermathIn(report)?.links.find((one) => one.link === link)
-
-/** PostgreSQL refuses all statements in a transaction that has failed. */
-const IN_FAILED_TRANSACTION = '25P02'
 
 /** A link has one kind of damage at most. A pool that is full of dead connections also falls silent. */
 function damageOn(link: string, one: Case): Damage | null {
