@@ -158,7 +158,9 @@ export type CheckupProgress = StudyProgress & {
   kind: 'checkup'
   result: Checkup
   /** what the run in progress has shown for certain. The result has it only after that run */
-  early?: Pick<Weakness, 'id' | 'title'>[]
+  early?: Pick<Weakness, 'id' | 'title' | 'link' | 'service'>[]
+  /** what is broken at this moment, in a few words and as the names of links and services; absent = nothing is */
+  trying?: { text: Text; places: string[] }
 }
 
 /** An entry in the list of stored check-ups. Without a result, it is in progress or was cut off. */
