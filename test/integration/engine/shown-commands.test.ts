@@ -42,7 +42,7 @@ const readersFiles = {
   Procfile: 'web: node web.js\n',
   'visit.har': JSON.stringify({ log: { version: '1.2', entries: [visit] } }),
   'requests.txt': 'curl localhost:8080/orders\n',
-  'shop.yaml': /```yaml\n(.*?)```/s.exec(readFileSync('resources/handbook/guides/services.md', 'utf8'))![1]!,
+  'shop.yaml': /```yaml\n(.*?)```/s.exec(readFileSync('resources/handbook/reference/services.md', 'utf8'))![1]!,
 }
 for (const [name, text] of Object.entries(readersFiles)) writeFileSync(join(sandbox.dir, name), text)
 
