@@ -1,5 +1,5 @@
 /** Orders weaknesses by the harm that they do, and tells those that a team would fix from those that it expects. */
-import { findingRank, type Harm, HARMS, isSevere, type WeaknessKind } from '../vocabulary/checkup'
+import { type FindingKind, findingRank, type Harm, HARMS, isSevere, type WeaknessKind } from '../vocabulary/checkup'
 import type { Checkup } from './checkup'
 import type { Weakness } from './weaknesses'
 
@@ -29,6 +29,13 @@ export function harmOf({ kind, finding }: Weakness): Harm {
   if (finding === 'no-recovery' || CRASHES.includes(kind)) return 'recovery'
   return finding === null || (finding === 'degraded' && WASTEFUL.includes(kind)) ? 'other' : 'failures'
 }
+
+/** Returns the colour of a symptom. An outage is red, although only what `isSevere` fails a check-up. */
+export const findingTone = (finding: FindingKind | null): 'bad' | 'weak' =>
+  findingRank(finding) <= findingRank('outage') ? 'bad' : 'weak'
+
+/** Returns the colour of a weakness in lists, in headlines and on maps. */
+export const weaknessTone = ({ finding }: Pick<Weakness, 'finding'>): 'bad' | 'weak' => findingTone(finding)
 
 const DOUBTS = [undefined, 'risk', 'by-repeat'] as const
 
