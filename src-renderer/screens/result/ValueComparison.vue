@@ -13,18 +13,19 @@ import { comparison } from '../../stores/comparison'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
 
-/** `timeouts` has `advice` */
-const props = defineProps<{ run: string; timeouts: Timeouts }>()
+/** With `link`, the form is about that link only, and has no frame. */
+const props = defineProps<{ run: string; timeouts: Timeouts; link?: string }>()
 const say = texts.timeoutValues.form
 
 const links = props.timeouts.links.map((one) => one.link)
-const link = ref(links.find((one) => 'setting' in comparableCall(props.timeouts, one)) ?? links[0]!)
+const chosen = ref(links.find((one) => 'setting' in comparableCall(props.timeouts, one)) ?? links[0]!)
+const link = computed(() => props.link ?? chosen.value)
 const [latency, values] = [ref(''), ref('')]
-const stated = props.timeouts.advice!.latencies_ms
+const stated = props.timeouts.advice?.latencies_ms ?? {}
 watch(
   link,
-  (chosen) => {
-    latency.value = Object.hasOwn(stated, chosen) ? formatDuration(stated[chosen]!) : ''
+  (now) => {
+    latency.value = Object.hasOwn(stated, now) ? formatDuration(stated[now]!) : ''
     values.value = ''
   },
   { immediate: true },
@@ -67,11 +68,11 @@ async function start(): Promise<void> {
 </script>
 
 <template>
-  <PanelBox :title="say.title">
+  <component :is="props.link ? 'div' : PanelBox" v-bind="props.link ? {} : { title: say.title }">
     <form class="fields" @submit.prevent="start">
-      <label class="in-row gap-2">
+      <label v-if="!props.link" class="in-row gap-2">
         {{ say.link }}
-        <select v-model="link">
+        <select v-model="chosen">
           <option v-for="one in links" :key="one">{{ one }}</option>
         </select>
       </label>
@@ -102,7 +103,7 @@ async function start(): Promise<void> {
       </button>
     </form>
     <p class="soft" aria-live="polite">{{ grammar.sentences(explanation) }}</p>
-  </PanelBox>
+  </component>
 </template>
 
 <style scoped>
