@@ -3,7 +3,8 @@ import { faultKinds } from '@shared/plan/faults'
 import { dataFolder } from '../../lab/processes/paths'
 import { shipped } from '../../plans/shipped'
 import { recordedIds } from '../../store/recorded-ids'
-import { Handbook } from '../handbook'
+import { Handbook } from '../../files/handbook'
+import { resourcePath } from '../../lab/processes/paths'
 import { words as someWords } from '../options'
 import type { Named } from '../values'
 import { actionsOf, form, optionsOf, type Verb } from '../verb'
@@ -61,7 +62,7 @@ const names: CompletionNames = {
   run: () => recordedIds(dataFolder().database, 'run'),
   comparison: () => recordedIds(dataFolder().database, 'comparison'),
   fault: () => faultKinds.map(({ kind }) => kind),
-  page: () => new Handbook().names,
+  page: () => new Handbook(resourcePath('handbook')).names,
 }
 
 /**

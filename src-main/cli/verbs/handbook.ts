@@ -2,7 +2,8 @@
 import { texts } from '@shared/languages'
 import { language } from '@shared/languages/language'
 import { message } from '@shared/languages/message'
-import { Handbook, handbookFolders, type Page } from '../handbook'
+import { Handbook, handbookFolders, type Page } from '../../files/handbook'
+import { resourcePath } from '../../lab/processes/paths'
 import { definitionList } from '../layout'
 import { optionalWord } from '../options'
 import type { Output } from '../output'
@@ -13,7 +14,7 @@ export const handbook = verb({
   example: 'faultline handbook plans | less',
   argument: optionalWord('PAGE', texts.help.verbs.handbook.page, 'page'),
   async run({ argument: wanted, out }) {
-    const book = new Handbook()
+    const book = new Handbook(resourcePath('handbook'))
     if (wanted === undefined) return list(book, out)
     const page = find(book, wanted)
     const { title, text } = book.read(page, language)

@@ -1,7 +1,7 @@
 /** `faultline handbook NAME` finds a page for every name that was released, or that a text of the product shows. */
 import { readdirSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { Handbook, handbookFolders } from '../../../src-main/cli/handbook'
+import { Handbook, handbookFolders } from '../../../src-main/files/handbook'
 import { inRoot } from '../../../src-main/setup/places.mjs'
 import { shownCommands } from '../../shown-commands'
 

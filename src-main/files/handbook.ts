@@ -3,7 +3,6 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Language } from '@shared/languages/language'
 import { nearestWord } from '@shared/yaml/nearest'
-import { resourcePath } from '../lab/processes/paths'
 
 /** in the order in which they are listed */
 export const handbookFolders = ['guides', 'reference', 'evidence', 'contributors'] as const
@@ -29,7 +28,7 @@ export class Handbook {
   /** in the order of the index, which is the order in which to read them */
   readonly pages: readonly Page[]
 
-  constructor(private readonly root = resourcePath('handbook')) {
+  constructor(private readonly root: string) {
     const rows = readFileSync(join(root, 'README.md'), 'utf8').matchAll(INDEX_ROW)
     this.pages = [...rows].map(([, folder, name]) => ({ folder: folder as Page['folder'], name: name! }))
   }
