@@ -12,11 +12,13 @@ import type { Plan } from '@shared/plan/plan'
 import type { PlanCheck } from '@shared/workload/plan-check'
 import { calleeOf, restartedBy, victimOf } from '@shared/call-by-call/settings'
 import type { Report } from '@shared/run/report'
-import type { CheckupRow } from '@shared/checkup/checkup'
+import { withAccepted } from '@shared/checkup/accepted'
+import type { CheckupProgress, CheckupRow } from '@shared/checkup/checkup'
 import type { NotExamined, Weakness } from '@shared/checkup/weaknesses'
 import { slugOf } from '@shared/descriptions/texts/words'
 import type { FindingKind as EffectKind } from '@shared/vocabulary/call-by-call'
 import type { FindingKind, RowState } from '@shared/vocabulary/checkup'
+import type { Basis } from './experiments/experiment'
 import { SEARCH_ID } from './experiments/one-at-a-time'
 import { isWorker } from './paths'
 import { type ExperimentRuns, type OwnResult, rowWithoutFinding } from './rows'
@@ -51,6 +53,14 @@ export function resultOfSearch(search: ExperimentRuns, forPeople: PlanWriter['fo
   }))
   const weaknesses = rows.map((row, at) => weaknessOf(row, findings[at]!, search.basis.plan))
   return { rows: [...own, ...rows], weaknesses, ...gaps }
+}
+
+/** Returns the weaknesses of a search that still goes on, without those that are accepted. */
+export function earlyFindings(findings: readonly EffectFinding[], basis: Basis): NonNullable<CheckupProgress['early']> {
+  const all = findings.map((found) => weaknessOf(rowOf(found.id, found, ''), found, basis.plan))
+  return withAccepted([], all, basis.description?.accepted ?? [])
+    .weaknesses.filter(({ accepted }) => accepted === undefined)
+    .map(({ id, title, link, service }) => ({ id, title, ...(link && { link }), ...(service && { service }) }))
 }
 
 function withoutFinding({ runs: [run], skipped }: ExperimentRuns): [RowState, Text] {
@@ -112,7 +122,7 @@ function rowOf(id: string, found: EffectFinding, run: string): Omit<CheckupRow, 
 const restartedIn = ({ faults: [first] }: EffectFinding): string | null => restartedBy(first!)
 
 /** Its id names the request, the link and the faults with their calls, so it is the same whatever else was found. */
-function weaknessOf(row: CheckupRow, found: EffectFinding, plan: Plan): Weakness {
+function weaknessOf(row: Omit<CheckupRow, 'plan'>, found: EffectFinding, plan: Plan): Weakness {
   const { kind, faults, also, headline, condition, evidence, remedy, request, also_in: others = [] } = found
   const shortIdOf = ([first]: readonly BrokenCall[]): string => `${SYMPTOMS[kind]}:${request}:${first!.link}`
   const idOf = (some: readonly BrokenCall[]): string =>

@@ -95,25 +95,10 @@ export async function usableRemedies({ plan, systems }: Examined): Promise<Remed
 }
 
 export type CheckupRequest = Omit<RunStudyRequest<Checkup>, 'title' | 'seeds' | 'planText' | 'addsTo'> & {
-  /** is called between the rounds of the run `timeouts`, with all that it has shown for certain */
+  /** is called between the rounds or attempts of a run without a load, with all that it has shown for certain */
   onEarly?: (weaknesses: NonNullable<CheckupProgress['early']>) => void
-}
-
-/** Returns the listeners for the window, which gets no frames of a study's runs. */
-export function sendingProgress(
-  send: (progress: CheckupProgress) => void,
-): Required<Pick<CheckupRequest, 'onProgress' | 'onEarly' | 'onResult'>> {
-  let latest: CheckupProgress | undefined
-  let early: NonNullable<CheckupProgress['early']> = []
-  return {
-    onProgress: (progress, result) => send((latest = { ...progress, kind: 'checkup', result, early })),
-    onEarly(now) {
-      if (now.length === early.length && now.every(({ id }, at) => id === early[at]!.id)) return
-      early = now
-      if (latest) send({ ...latest, early })
-    },
-    onResult: () => void (early = []),
-  }
+  /** is called as often as a run has frames */
+  onTrying?: (trying: CheckupProgress['trying']) => void
 }
 
 /** A check-up that its budget has ended continues with a larger budget, or without one. */
@@ -134,6 +119,8 @@ export function checkupStudy(examined: Examined, remedies: Remedy[], request: Ch
       request.onEarly?.(early)
       return early
     },
+    onAttempt: ({ findings }) => request.onEarly?.(design.weaknessesAmong(findings)),
+    onFaults: (faults) => request.onTrying?.(design.describeTrying(faults)),
     // The code has changed since, so a recheck continues nothing. With its own title, nothing continues it either.
     ...(subject.again ? { title: texts.recheck.title(name), isNew: true } : { title: plan.title }),
     planText: `${text}${SUBJECT_KEY}: ${JSON.stringify(subject)}\n`,

@@ -1,12 +1,15 @@
 /** The check-up as a study: which run comes next, and what all runs show. */
 import type { Plan } from '@shared/plan/plan'
-import type { Checkup } from '@shared/checkup/checkup'
+import type { EffectFinding } from '@shared/call-by-call/effects'
+import type { Checkup, CheckupProgress } from '@shared/checkup/checkup'
 import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies/study'
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import type { Timeouts } from '@shared/timeouts/timeouts'
+import type { FaultInForce } from '../run/in-force'
 import { needsOf } from './base-plan'
 import { batteryOf } from './battery'
+import { earlyFindings } from './call-by-call'
 import { CONTROL } from './experiments/control'
 import { type Experiment, missingIn } from './experiments/experiment'
 import { earlyWeaknesses } from './facts/result'
@@ -17,6 +20,7 @@ import { type Examined, progressOf } from './progress'
 import { type CheckupState, resultOf } from './result'
 import { scheduleOf } from './schedule'
 import { withProtocolsOf } from './seen-protocols'
+import { describeTrying } from './trying'
 import { PlanWriter, runsOf } from './variants'
 
 export type { Examined }
@@ -73,6 +77,22 @@ export class CheckupDesign implements Design<Checkup> {
 
   /** Returns what is certain while the run `timeouts` goes on. */
   readonly weaknessesIn = (soFar: Timeouts) => earlyWeaknesses(soFar, this.latest!.state.basis)
+
+  /** Returns what is certain while the search call by call goes on. */
+  weaknessesAmong(findings: readonly EffectFinding[]): NonNullable<CheckupProgress['early']> {
+    return earlyFindings(findings, this.latest!.state.basis)
+  }
+
+  /** Describes the faults of the run in progress. A run may begin with the faults of other experiments. */
+  describeTrying(faults: readonly FaultInForce[]): CheckupProgress['trying'] {
+    const { rows, wanted, schedule, basis } = this.latest!.state
+    return describeTrying(faults, basis.plan.cluster, (entries) => {
+      const own = wanted.find(({ slot }) => slot.variant === schedule.next?.variant)?.row
+      const having = rows.filter(({ experiment }) => experiment.entries.some(({ id }) => entries.includes(id)))
+      const row = having.find(({ id }) => id === own) ?? having[0] ?? rows.find(({ id }) => id === own)
+      return row?.experiment.name ?? entries[0]!
+    })
+  }
 
   /** Whether the description says that a request needs the service which an experiment takes away. */
   private readonly mayFail = (request: string, id?: string): boolean => {

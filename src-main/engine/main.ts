@@ -15,16 +15,9 @@ import type { CheckupSubject } from '@shared/checkup/checkup'
 import { prepareEnvironment } from '../setup/environment.mjs'
 import { answerRequests, endWith, send } from './answering'
 import { Archive } from '../run/archive/archive'
-import {
-  checkupPlanText,
-  checkupStudy,
-  examineSystem,
-  sendingProgress,
-  subjectOf,
-  usableRemedies,
-  wasStrict,
-} from '../checkup/checkups'
+import { checkupPlanText, checkupStudy, examineSystem, subjectOf, usableRemedies, wasStrict } from '../checkup/checkups'
 import { asRecheck, chooseWeaknesses, requireWeaknesses } from '../checkup/history'
+import { sendingProgress } from '../checkup/window-progress'
 import { Comparisons } from '../studies/compare/comparisons'
 import { type Drill, DrillLibrary, drillOfText } from '../drills/library'
 import { makeMasterMove, masterViewOf } from '../drills/master'

@@ -48,6 +48,7 @@ export function attemptsStep(context: ExperimentContext, { cluster, linkUse }: E
         await checkLinks()
       },
     })
+    source.faultsOnCalls = () => explorer!.armedFaults.map((fault) => ({ origin: 'attempt', ...fault }))
     void halt.halted.then(() => explorer?.close())
     try {
       await explorer.explore()

@@ -7,6 +7,7 @@ import type { RunEvent } from '@shared/run/records/event'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import type { Phase } from '@shared/vocabulary/runs'
 import type { RunClock } from '../lab/processes/clock'
+import type { FaultInForce } from './in-force'
 import { type LiveSource, LiveView } from './live'
 import type { Recorder } from './recorder'
 
@@ -18,6 +19,8 @@ export interface JournalListener {
   onStep?: (step: Text) => void
   /** after each attempt of a run that goes call by call */
   onAttempt?: (progress: AttemptProgress) => void
+  /** as often as `onFrame`, with the faults that are in force */
+  onFaults?: (faults: FaultInForce[]) => void
   /** concludes from timeouts that are still being measured; absent = they are judged only at the end */
   weaknessesIn?: (soFar: Timeouts) => LiveFrame['weaknesses']
 }
@@ -111,6 +114,7 @@ export class Journal {
 
   frame(ended: LiveFrame['ended']): void {
     this.listener.onFrame?.(this.live.frame(this.clock.nowNs(), ended))
+    this.listener.onFaults?.(this.live.faultsInForce())
   }
 
   private tell(event: RunEvent): void {

@@ -16,6 +16,7 @@ import type { Phase } from '@shared/vocabulary/runs'
 import { currentLeader, isStaleLeader, type NodeProcess } from '../cluster/node-process'
 import type { ActiveFault } from '../faults/active-fault'
 import { proxyName } from '../tap/relay/proxy-name'
+import type { FaultInForce } from './in-force'
 import type { LoadWindow } from './live-load'
 import {
   ElectionSeries,
@@ -53,6 +54,8 @@ export interface LiveSource {
   isDrill: boolean
   callByCall?: LiveFrame['callByCall']
   weaknesses?: LiveFrame['weaknesses']
+  /** only in a run without a load, which has no timeline */
+  faultsOnCalls?: () => FaultInForce[]
 }
 
 type State = LiveFrame['state']
@@ -163,6 +166,17 @@ export class LiveView {
       ...(source.weaknesses && { weaknesses: source.weaknesses }),
       ended,
     }
+  }
+
+  faultsInForce(): FaultInForce[] {
+    const { faults, faultsOnCalls, plan } = this.source
+    if (faultsOnCalls) return faultsOnCalls()
+    return acting(faults).map((one) => ({
+      origin: 'timeline',
+      id: one.spec.id,
+      nodes: one.drawn.nodes,
+      at: placeOf(one, plan),
+    }))
   }
 
   private logOf(sample: InnerSample | null): { commit: number; lag: number } {

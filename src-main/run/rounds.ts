@@ -23,6 +23,7 @@ export function roundsStep(context: ExperimentContext, { cluster, linkUse }: Exp
       round: (round) => recorder.add('rounds', [round]),
       saved: sparingly(() => journal.measured(() => judgeTimeouts(plan, bench!.rounds, undefined))),
     })
+    source.faultsOnCalls = () => bench!.brokenLinks.map((link) => ({ origin: 'round', ...link }))
     void halt.halted.then(() => bench?.close())
     await new Measurement(bench, {
       settingsMatching: (service, timeoutMs) =>

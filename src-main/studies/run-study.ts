@@ -128,7 +128,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
 
   /** Returns null if the study was stopped while it waited for the computer. */
   private async beginRun({ variant, round, isWarm = false }: Slot): Promise<{ run: Run; plan: Plan } | null> {
-    const { store, data, seeds, onRun, onStep, onFrame, weaknessesIn } = this.request
+    const { store, data, seeds, onRun, onStep, onFrame, onAttempt, onFaults, weaknessesIn } = this.request
     const seed = seeds[round]!
     const isAgain = this.soFar.runs.some(
       ({ variant: own, report }) =>
@@ -153,6 +153,8 @@ export class RunStudy<Result extends object> extends Study<Result> {
       onEvent: this.onEvent,
       onStep,
       onFrame,
+      onAttempt,
+      onFaults,
       weaknessesIn,
     })
     try {

@@ -147,6 +147,12 @@ export const checkup = createStore('checkup', () => {
     return window.faultline.onStudy((sent) => {
       if (sent.kind !== 'checkup') return
       const before = progress.value?.study
+      if ('now' in sent) {
+        if (sent.study !== before) return
+        const { trying: _, ...rest } = progress.value!
+        progress.value = { ...rest, ...unpacked(sent.now) }
+        return
+      }
       progress.value = unpacked(sent)
       shown.value = progress.value.result
       if (sent.step === 'ended' || sent.study !== before) void list()

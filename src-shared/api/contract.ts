@@ -14,7 +14,7 @@ import type { RepeatModel } from '../result/studies/repeat'
 import type { ProcessLogs } from '../run/records/logs'
 import type { ReportModel } from '../run/report'
 import type { RunSummary } from '../run/run-summary'
-import type { CheckupProgress } from '../checkup/checkup'
+import type { CheckupMoment, CheckupProgress } from '../checkup/checkup'
 import { REPEATS_MAX } from '../plan/variants/run-comparison'
 import type { ComparisonOutcome, ComparisonProgress } from '../run/studies/comparison'
 import { checkupChannels } from './checkups'
@@ -440,7 +440,7 @@ export interface ProcessRequest {
 }
 
 /** The progress of a study, with its result so far. */
-export type StudyFrame = ComparisonProgress | CheckupProgress
+export type StudyFrame = ComparisonProgress | CheckupProgress | CheckupMoment
 
 /** What a process sends to the shell. When the connection ends, it cleans up and exits. */
 export type ProcessMessage = { id: number; result: Result<unknown> } | { live: LiveFrame } | { study: StudyFrame }

@@ -163,6 +163,11 @@ export type CheckupProgress = StudyProgress & {
   trying?: { text: Text; places: string[] }
 }
 
+/** What changes during a run. It takes the place of `early` and `trying` in the last progress. */
+export type CheckupMoment = Pick<CheckupProgress, 'kind' | 'study'> & {
+  now: Required<Pick<CheckupProgress, 'early'>> & Pick<CheckupProgress, 'trying'>
+}
+
 /** An entry in the list of stored check-ups. Without a result, it is in progress or was cut off. */
 export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {
   /** as in its subject */

@@ -91,6 +91,10 @@ export class Explorer {
     }
   }
 
+  get armedFaults(): readonly FaultOnCall[] {
+    return this.observer.window?.armed ?? []
+  }
+
   /** Ends a request that still waits for its answer. */
   close(): void {
     this.sender.close()

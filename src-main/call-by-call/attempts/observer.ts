@@ -59,6 +59,8 @@ export interface TryOrder {
 }
 
 export class Observer {
+  /** the latest one */
+  window: TimeWindow | null = null
   private background = backgroundOf([])
   private readonly paces = new Map<string, RequestPace>()
   private readonly names: CallNames
@@ -229,9 +231,9 @@ export class Observer {
     return (await this.cluster.system.data?.committed()) ?? NO_DATA
   }
 
-  private open(faults: readonly FaultOnCall[]): Promise<TimeWindow> {
+  private async open(faults: readonly FaultOnCall[]): Promise<TimeWindow> {
     const { cluster, nodes, names, background } = this
-    return TimeWindow.open({ cluster, nodes, names, background }, faults)
+    return (this.window = await TimeWindow.open({ cluster, nodes, names, background }, faults))
   }
 }
 

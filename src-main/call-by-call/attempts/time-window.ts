@@ -21,6 +21,8 @@ interface Setting {
 export class TimeWindow implements Disposable {
   /** by link: when it last carried data */
   readonly trafficMs = new Map<string, number>()
+  /** the faults that have not been ended yet */
+  armed: readonly FaultOnCall[]
   private readonly openedNs: number
   private readonly stopListening: () => void
   private isTruncated = false
@@ -32,6 +34,7 @@ export class TimeWindow implements Disposable {
     armedNs: number,
   ) {
     this.openedNs = armedNs
+    this.armed = faults
     this.stopListening = setting.cluster.relay.listen(({ traffic }) => {
       for (const { link } of traffic) this.trafficMs.set(link, this.nowMs())
     })
@@ -92,6 +95,7 @@ export class TimeWindow implements Disposable {
   /** Ends the faults, and returns what has become of them. */
   async disarm(): Promise<TriedFault[]> {
     if (this.faults.length > 0) await this.watch.disarm()
+    this.armed = []
     return [...this.faults]
   }
 
@@ -104,6 +108,7 @@ export class TimeWindow implements Disposable {
 
   /** An error that leaves faults armed ends the run, and the taps with it. */
   [Symbol.dispose](): void {
+    this.armed = []
     this.stopListening()
     this.watch.end()
   }

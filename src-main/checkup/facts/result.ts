@@ -57,19 +57,22 @@ export function resultOfFacts(report: Report, basis: Basis): FactsResult {
 }
 
 /** Returns the weaknesses that are certain although the measurement goes on, without those that are expected or accepted. */
-export function earlyWeaknesses(soFar: Timeouts, basis: Basis): Pick<Weakness, 'id' | 'title'>[] {
+export function earlyWeaknesses(soFar: Timeouts, basis: Basis): Pick<Weakness, 'id' | 'title' | 'link' | 'service'>[] {
   // Only the judged run knows whether a policy restarts a worker, which makes its exit harmless.
   const facts = factsIn({ ...soFar, restarted_by_policy: basis.plan.cluster.services.map(({ name }) => name) }, basis)
   const found = [...EARLY_RULES, findStorms].flatMap((find) => facts.subjects.flatMap((one) => find(facts, one)))
   const accepted = basis.description?.accepted.map(({ weakness }) => weakness) ?? []
   return [...Map.groupBy(found, idOf)].flatMap(([id, alike]) => {
-    const { title, isExpected } = quotedOf(alike)
+    const quoted = quotedOf(alike)
     const isAccepted = [id, ...alike.flatMap(otherIdsOf)].some((one) => accepted.includes(one))
-    return isExpected || isAccepted ? [] : { id, title }
+    return quoted.isExpected || isAccepted ? [] : { id, title: quoted.title, ...placeOnMap(quoted) }
   })
 }
 
 const idOf = ({ kind, place }: Fact): string => `${kind}:${place}`
+
+const placeOnMap = ({ kind, link }: Fact): Pick<Weakness, 'link' | 'service'> =>
+  kind === 'hard-dependency' ? { service: calleeOf(link) } : { link, service: callerOf(link) }
 
 /** A discovery is quoted before what is expected, and a fault on the blamed link before one further in. */
 const rankOf = ({ isExpected, link, fault }: Fact): number =>
@@ -80,7 +83,7 @@ const quotedOf = (alike: readonly Fact[]): Fact => alike.toSorted((a, b) => rank
 /** @param ids those of all weaknesses, which no other one may claim */
 function weaknessOf(facts: Facts, alike: Fact[], ids: string[], run: string): { weakness: Weakness; row: CheckupRow } {
   const quoted = quotedOf(alike)
-  const { kind, title, link, fault, isExpected } = quoted
+  const { kind, title, fault, isExpected } = quoted
   const id = idOf(quoted)
   const equal = alike.filter((one) => isExpected || !one.isExpected)
   const requests = unique([quoted, ...equal].flatMap((one) => one.requests))
@@ -99,7 +102,7 @@ function weaknessOf(facts: Facts, alike: Fact[], ids: string[], run: string): { 
       ...{ id, ...(otherIds.length > 0 && { other_ids: otherIds }), kind, title, sentence },
       advice: quoted.advice ?? message.weaknesses.advice[kind],
       ...{ finding, confirmed: true, shown_by: [{ row, finding }], run, requests },
-      ...(kind === 'hard-dependency' ? { service: calleeOf(link) } : { link, service: callerOf(link) }),
+      ...placeOnMap(quoted),
       ...(isExpected && { is_expected: true }),
       ...(logged && { logged }),
       ...{ retest, under_load: underLoad },

@@ -18,7 +18,7 @@ import { UsualAnswers } from '../../load/named/usual-answers'
 import { QUIET_MS } from '../analysis/reactions'
 import { type Survey, surveyRounds } from '../analysis/survey'
 import { awaitsAnswer, keyOf, LATE_WITHIN_MS, lastEventMs, type Trace } from '../analysis/traces'
-import { LiveRound, type RoundContext } from './live-round'
+import { type BrokenLink, LiveRound, type RoundContext } from './live-round'
 import { ReadValues } from './read-values'
 
 const say = message.timeouts.run
@@ -91,6 +91,8 @@ export class Bench implements RoundContext {
   /** by request: the keys of the calls that it leaves out if it finds its values in a cache */
   private readonly savedByCache = new Map<string, string[]>()
   private lastPlain: Trace | null = null
+  /** the latest round, and those that were in progress when it began */
+  private live: LiveRound[] = []
   private savedCount = 0
   private surveyed: Survey | null = null
   private background: ReadonlySet<string> = new Set()
@@ -135,7 +137,13 @@ export class Bench implements RoundContext {
   async open(purpose: Round['purpose']): Promise<LiveRound> {
     if (purpose === 'questions' || purpose === 'link') this.usualAnswers.noteFault(purpose, true)
     await this.nodes.bringBack()
-    return LiveRound.open(this, purpose, this.background)
+    const round = await LiveRound.open(this, purpose, this.background)
+    this.live = [...this.live.filter(({ hasEnded }) => !hasEnded), round]
+    return round
+  }
+
+  get brokenLinks(): readonly BrokenLink[] {
+    return this.live.flatMap(({ brokenLinks }) => brokenLinks)
   }
 
   /** Keeps the record of a round that has ended. One that a halt has interrupted is dropped. */

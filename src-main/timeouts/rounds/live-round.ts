@@ -4,6 +4,7 @@ import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
 import type { LinkCall } from '@shared/run/records/calls'
 import type { Question, Round, RoundCall, RoundIdle, Sending } from '@shared/run/records/round'
+import { isLinkWait, type QuestionKind } from '@shared/vocabulary/timeouts'
 import type { CallNames } from '../../call-by-call/attempts/call-names'
 import type { Waiting } from '../../call-by-call/attempts/nodes'
 import { rounded } from '../../call-by-call/attempts/seen-calls'
@@ -29,6 +30,11 @@ export interface RoundContext {
   halt: Waiting
 }
 
+export interface BrokenLink {
+  link: string
+  kind: QuestionKind
+}
+
 export class LiveRound implements Disposable {
   readonly sendings: Sending[] = []
   /** by sending */
@@ -41,10 +47,13 @@ export class LiveRound implements Disposable {
   /** whether a call or a request was still waiting when all faults ended */
   wasCutOff = false
   idleFromMs: number | null = null
+  hasEnded = false
   private isReleased = false
   private readonly users: AbortController[] = []
   /** by sending: the ids of its faults */
   private readonly armed = new Map<number, string[]>()
+  /** the faults in force, each with the index of its sending. `isBefore`: it leads to a fallback */
+  private inForce: (BrokenLink & { index: number; isBefore?: true })[] = []
   private readonly unreachable: UnreachableLinks
   private readonly openedNs: number
 
@@ -69,6 +78,11 @@ export class LiveRound implements Disposable {
 
   nowMs(): number {
     return rounded(this.context.cluster.clock.nowNs() - this.openedNs)
+  }
+
+  /** in the order in which they were broken */
+  get brokenLinks(): BrokenLink[] {
+    return this.inForce.map(({ link, kind }) => ({ link, kind }))
   }
 
   isUnreachable(link: string): boolean {
@@ -100,6 +114,9 @@ export class LiveRound implements Disposable {
     for (const link of refusedBefore(question.target)) await this.unreachable.refuse(link)
     const atMs = this.nowMs()
     await this.taps.arm(faults)
+    for (const { link, failure } of question.target.behind)
+      this.inForce.push({ link, kind: failure, index, isBefore: true })
+    this.inForce.push({ link: question.target.link, kind: question.kind, index })
     return this.begin(request, { atMs: request ? this.nowMs() : atMs, question })
   }
 
@@ -108,6 +125,7 @@ export class LiveRound implements Disposable {
     const ids = this.armed.get(index)!.filter((id) => id !== String(index))
     if (ids.length > 0) await this.taps.disarm(ids)
     for (const link of refusedBefore(this.sendings[index]!.question!.target)) await this.unreachable.accept(link)
+    this.inForce = this.inForce.filter((one) => one.index !== index || !one.isBefore)
   }
 
   makeDead(link: string): Promise<void> {
@@ -131,6 +149,9 @@ export class LiveRound implements Disposable {
   async release(index: number): Promise<void> {
     this.stopWatching(index)
     await this.taps.disarm(this.armed.get(index)!)
+    this.inForce = this.inForce.filter(
+      (one) => one.index !== index || (isLinkWait(one.kind) && this.isUnreachable(one.link)),
+    )
   }
 
   /** Ends all faults. A reset of a held call may use idle connections, or make a process exit, so these no longer count. */
@@ -140,6 +161,7 @@ export class LiveRound implements Disposable {
     for (const index of this.armed.keys()) this.stopWatching(index)
     await this.unreachable.restore()
     await this.taps.disarm()
+    this.inForce = []
     await this.hideGiveUps(false)
   }
 
@@ -196,6 +218,8 @@ export class LiveRound implements Disposable {
 
   /** An error that leaves faults armed ends the run, and the taps with it. */
   [Symbol.dispose](): void {
+    this.hasEnded = true
+    this.inForce = []
     this.taps.end()
     for (const user of this.users) user.abort()
   }

@@ -1,8 +1,27 @@
 /** The texts about a check-up's weaknesses: its first page, what a description accepts, and its progress. */
+import type { QuestionKind } from '../../vocabulary/timeouts'
 import type { Harm, Reliance } from '../../vocabulary/checkup'
 import { listed, plural } from './grammar'
 
 const weaknesses = (count: number): string => plural(count, 'weakness', 'weaknesses')
+
+function onLink(caller: string, callee: string): Record<QuestionKind, string> {
+  const silence = `${callee} doesn’t answer ${caller}`
+  return {
+    ...{ silence, 'own-timeout': silence, awaited: silence, leave: silence, proof: silence },
+    reset: `${callee} resets the calls of ${caller}`,
+    error: `${callee} answers ${caller} with errors`,
+    throttled: `${callee} throttles ${caller}`,
+    cut: `${callee} cuts off its answers to ${caller}`,
+    garbled: `${callee} sends ${caller} invalid answers`,
+    connect: `${caller} can’t reach ${callee}`,
+    refused: `${callee} refuses connections from ${caller}`,
+    dead: `the connections from ${caller} to ${callee} are dead`,
+    stall: `${callee} stalls while it answers ${caller}`,
+    trickle: `${callee} answers ${caller} byte by byte`,
+    slow: `${callee} answers ${caller} slowly`,
+  }
+}
 
 export const checkupReport = {
   description: {
@@ -154,6 +173,12 @@ export const checkupReport = {
     timeouts: 'One request at a time: each of its calls is reset, answered badly and left waiting',
     search: 'Call by call: each call and its answer are lost in turn, and the data is compared',
     measured: (links: number) => `failing calls on ${plural(links, 'link')}`,
+  },
+
+  /** what is broken at this moment */
+  trying: {
+    onLink: (kind: QuestionKind, caller: string, callee: string) => onLink(caller, callee)[kind],
+    andLinks: (text: string, others: number) => `${text} (and ${plural(others, 'more link')})`,
   },
 
   options: {

@@ -1,6 +1,25 @@
 /** The texts about a check-up's weaknesses: its first page, what a description accepts, and its progress. */
+import type { QuestionKind } from '../../vocabulary/timeouts'
 import type * as en from '../en/checkup-report'
 import { listed } from './grammar'
+
+function onLink(caller: string, callee: string): Record<QuestionKind, string> {
+  const silence = `${callee} 不响应 ${caller}`
+  return {
+    ...{ silence, 'own-timeout': silence, awaited: silence, leave: silence, proof: silence },
+    reset: `${callee} 重置 ${caller} 的调用`,
+    error: `${callee} 向 ${caller} 返回错误`,
+    throttled: `${callee} 对 ${caller} 限流`,
+    cut: `${callee} 给 ${caller} 的响应被截断`,
+    garbled: `${callee} 向 ${caller} 返回无效响应`,
+    connect: `${caller} 连不上 ${callee}`,
+    refused: `${callee} 拒绝 ${caller} 的连接`,
+    dead: `${caller} 到 ${callee} 的连接已失效`,
+    stall: `${callee} 给 ${caller} 的响应中途停住`,
+    trickle: `${callee} 逐字节响应 ${caller}`,
+    slow: `${callee} 响应 ${caller} 很慢`,
+  }
+}
 
 export const checkupReport: typeof en.checkupReport = {
   description: {
@@ -141,6 +160,11 @@ export const checkupReport: typeof en.checkupReport = {
     timeouts: '每次一个请求：它的每次调用依次被重置、得到错误响应、被挂起',
     search: '逐个调用：依次丢失每次调用及其响应，并比较数据',
     measured: (links) => `${links} 条链路上的调用失败`,
+  },
+
+  trying: {
+    onLink: (kind, caller, callee) => onLink(caller, callee)[kind],
+    andLinks: (text, others) => `${text}（另有 ${others} 条链路）`,
   },
 
   options: {

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest'
 import type { Checkup } from '@shared/checkup/checkup'
 import type { WeaknessList } from '@shared/checkup/history/history'
 import { emptySandbox } from './command-line'
+import { progressOfCheckup } from './window-engine'
 
 const sandbox = emptySandbox()
 const ID = 'retry-storm:web->stock'
@@ -29,14 +30,22 @@ it('a storm of retries is still there until the code stops it', { timeout: 240_0
 
   const still = await sandbox.run('checkup', system, '--trust', '--again', '1', '--json')
   expect(still, still.stderr).toMatchObject({ code: 99, stderr: expect.stringContaining('STILL THERE') })
-  const { checkup, earlier, weaknesses, rows } = JSON.parse(still.stdout) as Checkup
+  const { earlier, weaknesses, rows } = JSON.parse(still.stdout) as Checkup
   expect(earlier).toMatchObject([{ id: ID, answer: 'still-there', sentence: weaknesses![0]!.sentence }])
   expect(new Set(rows.flatMap(({ runs }) => runs)).size).toBe(1)
+
+  const sent = await progressOfCheckup(sandbox, 'checkup:again', { system, set: [], weaknesses: [ID] })
+  const moments = sent.flatMap((one) => ('now' in one ? one.now : []))
+  expect(new Set(moments.flatMap(({ trying }) => trying?.places ?? []))).toEqual(new Set(['web->stock']))
+  expect(moments.flatMap(({ early }) => early)).toContainEqual(expect.objectContaining({ id: ID, link: 'web->stock' }))
+  // No fault acts before the first run, between its rounds, or after it.
+  expect(moments.at(-1)!.trying).toBeUndefined()
+  expect(sent.filter((one) => 'result' in one && one.trying)).toEqual([])
 
   writeFileSync(web, original.replace(ONE_CALL, withRetries(0)))
   const gone = await sandbox.run('checkup', system, '--trust', '--again')
   expect(gone, gone.stdout + gone.stderr).toMatchObject({ code: 0, stdout: expect.stringMatching(/^\nGONE: /) })
-  expect(await listed()).toMatchObject([{ number: 1, id: ID, state: 'gone', last_seen: { checkup } }])
+  expect(await listed()).toMatchObject([{ number: 1, id: ID, state: 'gone', last_seen: { checkup: sent[0]!.study } }])
   expect(await sandbox.call('checkup', system, '--again')).toMatchObject({
     code: 0,
     stdout: expect.stringContaining('no open weakness'),

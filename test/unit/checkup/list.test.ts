@@ -11,7 +11,7 @@ import { blocksOf } from '@shared/result/document'
 import { widthOf } from '@shared/result/words/width'
 import type { LiveFrame } from '@shared/run/live'
 import type { ReportModel } from '@shared/run/report'
-import { sendingProgress } from '../../../src-main/checkup/checkups'
+import { sendingProgress } from '../../../src-main/checkup/window-progress'
 import { checkupProgress } from '../../../src-main/cli/checkup-progress'
 import { checkupSummary } from '../../../src-main/cli/checkup-summary'
 import { checkupPage } from '../../../src-main/report/checkup-page'
@@ -174,8 +174,10 @@ it('a weakness that is told while timeouts are measured is not told again, even 
 
 it('the window gets each early weakness once, and keeps it until its run has a result', () => {
   const sent: string[][] = []
-  const { onProgress, onEarly, onResult } = sendingProgress(({ early }) => sent.push(early!.map(({ id }) => id)))
-  const report = () => onProgress({} as never, weak.result)
+  const { onProgress, onEarly, onResult } = sendingProgress((one) =>
+    sent.push(('now' in one ? one.now : one).early!.map(({ id }) => id)),
+  )
+  const report = () => onProgress({ study: 'c1' } as never, weak.result)
   const hang = { id: 'long-wait:web->pay', title: 'web hangs' }
   report()
   for (const early of [[], [hang], [hang]]) onEarly(early)
