@@ -19,6 +19,7 @@ const MERGED_INTO = new Map([
   ['simulator', 'raft'],
   ['elections', 'raft'],
   ['throughput', 'raft'],
+  ['macos', 'limits'],
 ])
 
 /** a row of the index, such as `| [Plans](guides/plans.md) |` */

@@ -28,6 +28,7 @@ it.each([
   ['simulator', 'The simulator'],
   ['elections', 'Elections: time without a leader'],
   ['throughput', 'Throughput compared with etcd'],
+  ['macos', 'macOS'],
 ])('the former page %s is found as the section "%s", and is suggested but not listed', (name, title) => {
   expect(book.read(book.find(name)!, 'en').text).toContain(`\n## ${title}\n`)
   expect(book.nearest(name.slice(0, 3))).toBe(name)
