@@ -9,9 +9,12 @@ import { shownCommands } from '../../shown-commands'
 const RELEASED = `architecture beyond checkup checkup-results clients clusters command-line compare contributing
   description-keys diagnosis drills elections etcd faults faults-measured fidelity gate glossary
   linearizability macos plan-keys plans reports requests scenarios services simulator slos systems
-  telemetry throughput tutorial verbs which-timeout window`.split(/\s+/)
-const RELEASED_IN_CHINESE =
-  `beyond checkup compare drills faults gate plans requests services systems tutorial which-timeout window`.split(/\s+/)
+  telemetry throughput tutorial verbs which-timeout window
+  call-by-call calls-measured checkup-experiments checkup-weaknesses compose drafts drill-course effects game-days
+  limits parts protocols raft start third-parties timeout-values timeouts timeouts-measured`.split(/\s+/)
+const RELEASED_IN_CHINESE = `beyond call-by-call checkup checkup-experiments checkup-weaknesses compare compose drafts
+  drills effects faults game-days gate limits parts plans protocols requests services start systems third-parties
+  timeout-values timeouts tutorial which-timeout window`.split(/\s+/)
 
 const CHINESE = /\p{Script=Han}/u
 const book = new Handbook(inRoot('resources/handbook'))
