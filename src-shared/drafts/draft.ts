@@ -19,7 +19,7 @@ import { type KnownPart, knownPartsOf } from '../descriptions/known-parts'
 import { addService, LOCAL_HOSTS, serviceAt } from './links'
 import { looksLikeOpenApi, readOpenApi } from './openapi/requests'
 import { looksLikePostman, readPostman } from './postman/requests'
-import { servicesOfProcfile } from './procfile'
+import { readProcesses, servicesOfProcfile } from './procfile'
 import { harReader } from './recorded/har'
 import { entrance } from './roles'
 import { connectServices } from './services'
@@ -41,9 +41,6 @@ export type { DraftSource }
 const { doubts: say, problems } = message.drafts
 const WRITTEN_CHARS_MAX = 256 * 1024
 
-const servicesOnly = (services: DraftService[] | null): DraftContent | null =>
-  services?.length ? { services, requests: [], leftOut: [] } : null
-
 /** The first one that recognizes a file, and finds something in it, reads it. */
 const READERS: readonly DraftReader[] = [
   harReader,
@@ -58,7 +55,7 @@ const READERS: readonly DraftReader[] = [
   {
     recognizes: (text) => !/^(?:faultline|system|apiVersion):/m.test(text),
     charsMax: WRITTEN_CHARS_MAX,
-    read: (source, parts) => servicesOnly(servicesOfProcfile(source, parts)),
+    read: readProcesses,
   },
 ]
 

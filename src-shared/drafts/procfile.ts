@@ -1,10 +1,11 @@
-/** Reads the processes of a Procfile, with the variables of the `.env` beside it. */
+/** Reads the processes of a Procfile or a package.json, with the variables of the `.env` beside it. */
 import { message } from '../languages/message'
+import { jsonOf } from '../text'
 import { filledLine, withoutAssignments } from './commands'
 import { type KnownPart, partKnownAs } from '../descriptions/known-parts'
 import { portOptionsIn } from './own-port'
 import { nameOf } from '../descriptions/compose/paths'
-import { type DraftService, draftService, type DraftSource } from './types'
+import { type DraftContent, type DraftService, draftService, type DraftSource } from './types'
 import {
   describedVariables,
   expansionLimit,
@@ -25,12 +26,32 @@ const NUMBER = /(?<=[ =:])(?=\d{4})(?<!:\/\/\S{0,200}|(?:localhost|127\.0\.0\.1)
 /** A program alone, or with only its port. */
 const WITHOUT_SETTINGS = /^\S+(?: +(?:-p|--port)[ =]\S+)?$/
 
-/** Returns null if the text is no Procfile. */
-export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPart[]): DraftService[] | null {
+/** The scripts that start a server, the most probable one first. */
+const START_SCRIPTS = { start: 'npm start', dev: 'npm run dev' }
+const SAMPLE_ENV_FILES = ['.env.example', '.env.sample', '.env.template']
+
+/**
+ * Reads a Procfile, or a package.json as one with the process `web`. A fresh checkout has no `.env`, so its sample takes
+ * that place. Returns null for any other text.
+ */
+export function readProcesses(source: DraftSource, parts: readonly KnownPart[]): DraftContent | null {
+  const { scripts } = (jsonOf(source.text) ?? {}) as { scripts?: Record<string, unknown> | null }
+  const [, start] = Object.entries(START_SCRIPTS).find(([name]) => typeof scripts?.[name] === 'string') ?? []
+  const sample = source.read('.env') === null ? SAMPLE_ENV_FILES.find((name) => source.read(name) !== null) : undefined
+  const services = servicesOfProcfile(start ? { ...source, text: `web: ${start}` } : source, parts, sample)
+  return services && { services, requests: [], leftOut: sample ? [message.drafts.sampleVariables(sample)] : [] }
+}
+
+/** Returns null if the text is no Procfile. @param sample the file that stands for `.env` */
+export function servicesOfProcfile(
+  source: DraftSource,
+  parts: readonly KnownPart[],
+  sample?: string,
+): DraftService[] | null {
   const lines = source.text.split(/\r?\n/).filter((line) => !/^\s*(?:#|$)/.test(line))
   const processes = lines.map((line) => PROCESS.exec(line.trimEnd())).filter((found) => found !== null)
   if (processes.length === 0 || processes.length < lines.length) return null
-  const { PORT: first, ...common } = variablesBeside(source) // each process gets a port of its own
+  const { PORT: first, ...common } = variablesBeside(source, sample) // each process gets a port of its own
   const dialled = new Set(
     [source.text, ...Object.values(common)]
       .join('\n')
@@ -66,8 +87,11 @@ export function servicesOfProcfile(source: DraftSource, parts: readonly KnownPar
 
 const samePorts = (ports: readonly number[]) => new Map(ports.map((port) => [port, port]))
 
-function variablesBeside(source: DraftSource): Variables {
-  const [text, count] = [source.read('.env'), expansionLimit('.env')]
+/** An empty value in a sample is a blank to fill in, so that variable stays unset. */
+function variablesBeside(source: DraftSource, sample?: string): Variables {
+  const file = sample ?? '.env'
+  const text = sample ? source.read(file)!.replace(/^\w+=(?:""|'')?[ \t]*$/gm, '') : source.read(file)
+  const count = expansionLimit(file)
   const read = (given: Variables, onUse: OnUse = () => {}) =>
     parseEnvFile(text, (earlier) => lookupIn([given, earlier], onUse, count))
   const { first, markers } = firstReading((onUse) => read({}, onUse))

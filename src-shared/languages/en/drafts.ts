@@ -4,6 +4,7 @@ import { grammar } from './grammar'
 export const drafts = {
   header: (files: string[]) =>
     `Drafted from ${grammar.and(files)}. \`faultline handbook services\` explains the keys, and \`faultline handbook drafts\` what a draft assumes.`,
+  sampleVariables: (file: string) => `There is no .env, so the variables come from ${file}.`,
   resolve: (doubts: number) => `Check the ${doubts === 1 ? 'line' : `${doubts} lines`} marked TODO.`,
   export: (variables: string[]) => `Set ${grammar.and(variables)} in your environment.`,
   copied: 'Secrets that were not recognized may have been copied, so read the draft before you share it.',
@@ -50,7 +51,7 @@ export const drafts = {
   problems: {
     unknown: (file: string) => `${file} has no services and no requests.`,
     kinds:
-      'A draft needs a compose file, a Procfile, an OpenAPI file, a Postman collection, a HAR file, or a file with lines that begin with curl.',
+      'A draft needs a compose file, a Procfile, a package.json with a start script, an OpenAPI file, a Postman collection, a HAR file, or a file with lines that begin with curl.',
     notYaml: (file: string, reason: string) => `${file} is not valid YAML: ${reason}`,
     largerThan: (file: string, size: string) => `${file} is larger than ${size}.`,
     unreadable: (file: string, reason: string) => `Could not read ${file}: ${reason}`,

@@ -98,7 +98,7 @@ export const help = {
     new: {
       summary: 'create a first plan, a description of your services, or a CI pipeline',
       file: 'the file to create; optional with --from, --run, --system and --ci',
-      from: 'draft a description of services from a compose file, a Procfile, an OpenAPI file, a Postman collection, a HAR file or curl commands; - reads what you paste',
+      from: 'draft a description of services from a compose file, a Procfile, a package.json, an OpenAPI file, a Postman collection, a HAR file or curl commands; - reads what you paste',
       run: "in a draft, set the command of a service, or add the service: --run 'web=npm start'",
       ci: 'create a pipeline instead of a plan',
       notes:

@@ -5,6 +5,7 @@ import { grammar } from './grammar'
 export const drafts: typeof en.drafts = {
   header: (files) =>
     `根据 ${grammar.and(files)} 生成的草稿。各个键的含义见 \`faultline handbook services\`，草稿所做的假定见 \`faultline handbook drafts\`。`,
+  sampleVariables: (file) => `没有 .env，因此环境变量取自 ${file}。`,
   resolve: (doubts) => `检查标有 TODO 的 ${doubts} 行。`,
   export: (variables) => `在环境中设置 ${grammar.and(variables)}。`,
   copied: '未被识别的密钥可能已被复制，分享草稿前请先读一遍。',
@@ -47,7 +48,7 @@ export const drafts: typeof en.drafts = {
   problems: {
     unknown: (file) => `${file} 中既没有服务，也没有请求。`,
     kinds:
-      '生成草稿需要 compose 文件、Procfile、OpenAPI 文件、Postman 集合、HAR 文件，或者含有以 curl 开头的行的文件。',
+      '生成草稿需要 compose 文件、Procfile、带 start 脚本的 package.json、OpenAPI 文件、Postman 集合、HAR 文件，或者含有以 curl 开头的行的文件。',
     notYaml: (file, reason) => `${file} 不是有效的 YAML：${reason}`,
     largerThan: (file, size) => `${file} 超过了 ${size}。`,
     unreadable: (file, reason) => `无法读取 ${file}：${reason}`,

@@ -93,7 +93,7 @@ export const help: typeof en.help = {
     new: {
       summary: '新建第一份计划、服务描述或 CI 流水线',
       file: '要创建的文件；使用 --from、--run、--system 或 --ci 时可省略',
-      from: '根据 compose 文件、Procfile、OpenAPI 文件、Postman 集合、HAR 文件或 curl 命令生成服务描述的草稿；- 表示读取粘贴的内容',
+      from: '根据 compose 文件、Procfile、package.json、OpenAPI 文件、Postman 集合、HAR 文件或 curl 命令生成服务描述的草稿；- 表示读取粘贴的内容',
       run: "在草稿中设置某个服务的命令，或添加该服务：--run 'web=npm start'",
       ci: '创建流水线而不是计划',
       notes:

@@ -468,3 +468,29 @@ describe('a command', () => {
     expect(parseCommand("sh -c 'a ${$}{i}'", context, 'web')).toEqual(['sh', '-c', 'a ${i}'])
   })
 })
+
+describe('a package.json', () => {
+  const ofPackage = (scripts, files = {}) =>
+    drafted({ ...files, 'package.json': JSON.stringify({ scripts }, null, 2) }, ['package.json'])
+  const sample = { '.env.example': 'STORE_URI=redis://localhost:6379\r\nSTORE_PASSWORD=\r\n' }
+
+  it('is started by its script, and refused without one', () => {
+    expect(ofPackage({ dev: 'nodemon .', start: 'node .' }).services).toEqual({ web: { run: 'npm start' } })
+    expect(ofPackage({ dev: 'nodemon .' }).services.web.run).toBe('npm run dev')
+    expect(() => ofPackage({ test: 'jest' })).toThrow('has no services')
+  })
+
+  it('gets its variables and servers from the sample of .env, without the blanks', () => {
+    const { services, said, errors } = ofPackage({ start: 'node .' }, sample)
+    expect(services).toEqual({
+      web: { run: 'npm start', env: { STORE_URI: 'redis://${cache}' } },
+      cache: { use: 'valkey' },
+    })
+    expect([said, errors]).toEqual([expect.stringContaining('.env.example'), []])
+  })
+
+  it('prefers .env to its sample', () => {
+    const { services, said } = ofPackage({ start: 'node .' }, { ...sample, '.env': 'MODE=own' })
+    expect([services, said]).toEqual([{ web: { run: 'npm start', env: { MODE: 'own' } } }, ''])
+  })
+})
