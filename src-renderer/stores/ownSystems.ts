@@ -7,6 +7,7 @@ import { computed, markRaw, ref, shallowRef } from 'vue'
 import type { Failure, RequestOf, ResponseOf, Result } from '@shared/api/contract'
 import type { OwnSystemText, SystemExample } from '@shared/api/systems'
 import { asMessage } from '@shared/languages/message'
+import type { Text } from '@shared/languages/text'
 import { problemAt } from '@shared/yaml/syntax'
 import { withSurvey } from '@shared/descriptions/compose/survey'
 import type { Description } from '@shared/descriptions/description'
@@ -14,6 +15,7 @@ import { completionsInDescription, helpInDescription } from '@shared/description
 import { parseDescription } from '@shared/descriptions/parse'
 import type { FoundPart } from '@shared/descriptions/sections/own-parts'
 import { withOwnParts } from '@shared/descriptions/sections/parts'
+import { serverPartsOf } from '@shared/drafts/adjusting'
 import { jsonOf } from '@shared/text'
 import type { Problem } from '@shared/yaml/source'
 import { t } from '../i18n'
@@ -191,6 +193,17 @@ export const ownSystems = createStore('ownSystems', () => {
   /** Saves the text, once even after a double click. */
   const save = (overwrite = false): Promise<boolean> => (saving ??= write(overwrite).finally(() => (saving = null)))
 
+  /** Returns why a text is not a valid description; null = it is one. */
+  const errorIn = (other: string): Text | null =>
+    parseDescription(other, parts).problems.find(({ severity }) => severity === 'error')?.message ?? null
+
+  /** Saves the change that a form has made. */
+  async function apply(next: string): Promise<void> {
+    await saving
+    change(next)
+    await save()
+  }
+
   /** Replaces the text by that of the file. Undo brings the own text back. */
   async function reload(): Promise<boolean> {
     if (!file.value) return false
@@ -224,10 +237,11 @@ export const ownSystems = createStore('ownSystems', () => {
   return {
     ...{ all, file, state, last, failure, text, isChanged, valid, problems },
     isValid: computed(() => parsed.value.description !== null),
+    serverParts: computed(() => serverPartsOf(parts)),
     load: () => listing.load({}),
     open: (id: string) => show(call('own-system:read', { id })),
     choose: (from: RequestOf<'own-system:choose'>['from']) => show(call('own-system:choose', { from })),
     copy: (example: SystemExample) => show(call('own-system:copy', { example })),
-    ...{ dispatch, change, mark, close, save, reload, readParts, settle, forget },
+    ...{ dispatch, change, mark, close, save, reload, readParts, settle, forget, errorIn, apply },
   }
 })

@@ -2,6 +2,7 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { parse } from 'yaml'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { expectAccessible } from './axe'
 import { expect, type Lab, newestResult, shoot, testInChinese, testInSharedWindow as test } from './lab'
@@ -192,6 +193,45 @@ testInChinese('the copy of an example works at once, and starts the playground',
   await expect
     .poll(() => page.evaluate(() => window.faultline.call('run:current', {})))
     .toMatchObject({ value: { run: null } })
+})
+
+test('a package.json gets a health check, a server and fewer requests from forms alone', async ({ lab }) => {
+  const { page, data } = lab
+  const button = (name: string) => page.getByRole('button', { name, exact: true })
+  const saved = () => parse(readFileSync(join(data, 'system.yaml'), 'utf8'))
+  writeFileSync(join(data, 'package.json'), '{ "scripts": { "start": "node web.js" } }')
+  await button('Describe your system').click()
+  await answerWith(lab, join(data, 'package.json'))
+  await button('Choose files…').click()
+  await button('Add requests…').click()
+  await page.getByRole('textbox', { name: 'Requests' }).fill('POST /orders {}\nGET /orders/${id}\nGET /ads')
+  await button('Add').click()
+
+  await button('Edit services…').click()
+  const save = page.getByRole('dialog').getByRole('button', { name: 'Save' })
+  await page.getByLabel('Port', { exact: true }).fill('eighty')
+  await expect(save).toBeDisabled()
+  await page.getByLabel('Port', { exact: true }).clear()
+  await page.getByLabel('Health check').fill('GET /health')
+  await page.getByLabel('Add a server…').selectOption('valkey / redis')
+  await expectAccessible(page)
+  await shoot(page, 'own-services')
+  await save.click()
+  await expect
+    .poll(() => saved().services)
+    .toEqual({
+      web: { run: 'npm start', ready: 'GET /health', env: { REDIS_URL: '${cache.url}' } },
+      cache: { use: 'valkey' },
+    })
+
+  await page.getByRole('tab', { name: /^(Overview|Requests)$/ }).click()
+  await button('Remove post_orders').click() // another request needs its id
+  await expect(page.getByRole('alert')).toContainText('post_orders was not changed')
+  await button('Remove get_ads').click()
+  await page.getByLabel('Send get_orders').uncheck()
+  await expectAccessible(page)
+  await expect.poll(() => saved().requests.get_orders.weight).toBe(0)
+  expect(Object.keys(saved().requests)).toEqual(['post_orders', 'get_orders'])
 })
 
 test('a draft takes a Procfile with an OpenAPI file, and Add requests a collection with its environment', async ({

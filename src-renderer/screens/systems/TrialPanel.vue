@@ -11,6 +11,7 @@ import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import { ownSystems } from '../../stores/ownSystems'
 import { trial } from '../../stores/trial'
+import EditServices from './EditServices.vue'
 import RecordedRequests from './RecordedRequests.vue'
 
 const say = t.ownSystems.trial
@@ -66,6 +67,7 @@ watch(
         <button v-if="trial.isBusy" type="button" class="action" :disabled="trial.isStopping" @click="trial.stop()">
           {{ isRecording ? t.ownSystems.recording.discard : say.stop }}
         </button>
+        <EditServices v-else />
         <button v-if="isRecording" type="button" class="action primary" @click="trial.finish()">
           {{ t.ownSystems.recording.finish }}
         </button>
