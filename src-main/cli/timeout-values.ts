@@ -9,11 +9,9 @@ import { documentFormatNames } from '@shared/result/formats'
 import { summaryOf } from '@shared/result/outcome'
 import { describeValues } from '@shared/result/studies/timeout-values'
 import { isUsable } from '@shared/run/evidence'
-import { conclusiveTimeouts } from '@shared/result/timeouts/headline'
 import type { Report } from '@shared/run/report'
 import type { ValuesResult } from '@shared/run/studies/value-comparison'
 import { translated } from '@shared/languages/translated'
-import { FaultlineError } from '@shared/failure'
 import { linkFrom, typedLink } from '@shared/timeouts/link-names'
 import { formatDuration, parseDuration } from '@shared/yaml/units'
 import { requireOutput } from '../files/write'
@@ -23,6 +21,7 @@ import { COMPARISON_FILES, saveComparison } from '../report/save-comparison'
 import { Archive } from '../run/archive/archive'
 import { Run } from '../run/run'
 import { EXIT } from '../setup/exit-codes.mjs'
+import { requireTimeouts } from '../studies/compare/first-measurement'
 import {
   configurationsOf,
   currentMeasurement,
@@ -157,6 +156,5 @@ async function measure({ store, data }: Archive, planText: string, plan: Plan, i
   const { report } = model
   progress.end(report)
   note(texts.commands.report(htmlPath))
-  if (conclusiveTimeouts(report)) return report
-  throw new FaultlineError(report.end === 'CANCELED' ? 'canceled' : 'inconclusive', summaryOf(report))
+  return requireTimeouts(report)
 }

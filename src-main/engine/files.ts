@@ -19,6 +19,7 @@ import { Archive } from '../run/archive/archive'
 import { callByCallPlanText, timeoutsPlanText, wholeReference } from '../plans/system-plan'
 import { weaknessLists } from '../checkup/history'
 import { examineSystem, listCheckups, previewCheckup, storedCheckup } from '../checkup/checkups'
+import { planFirstMeasurement } from '../studies/compare/first-measurement'
 import { Comparisons } from '../studies/compare/comparisons'
 import { examine, MEASURED } from './doctor'
 import { findingDrills } from '../drills/findings'
@@ -159,6 +160,9 @@ function boot(): void {
       const compared = await compareStudies(archive, runs)
       return compared && { title: compared.title, document: compared.document }
     },
+    'comparison:outlook': async ({ run, link }) => ({
+      first: planFirstMeasurement(await archive.model(run), archive.planText(run), link)?.why ?? null,
+    }),
     'run:result': ({ run }) => archive.model(run),
     'run:logs': ({ run }) => archive.logs(run),
     'run:judge-again': async ({ run }) => {

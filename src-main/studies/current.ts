@@ -11,6 +11,7 @@ interface Current {
   /** null = it is being created */
   study: Any | null
   stoppedBy: string | null
+  creation: AbortController
   ended?: Promise<unknown>
 }
 
@@ -24,14 +25,15 @@ export class CurrentStudy {
 
   /**
    * Resolves with its id as soon as measuring has begun. It can be stopped from this call on.
+   * @param create gets the signal that tells it to stop
    * @throws FaultlineError when it can't begin
    */
-  async begin(kind: StudyKind, create: () => Any | Promise<Any>): Promise<string> {
+  async begin(kind: StudyKind, create: (signal: AbortSignal) => Any | Promise<Any>): Promise<string> {
     const { inProgress, waitOrStop } = message.configurations.errors
     if (this.current) throw new FaultlineError('busy', inProgress, waitOrStop)
-    const current: Current = (this.current = { kind, study: null, stoppedBy: null })
+    const current: Current = (this.current = { kind, study: null, stoppedBy: null, creation: new AbortController() })
     const begun = (async () => {
-      const study = (current.study = await create())
+      const study = (current.study = await create(current.creation.signal))
       if (current.stoppedBy !== null) study.stop(current.stoppedBy)
       await study.begin()
       return study
@@ -49,7 +51,8 @@ export class CurrentStudy {
   async stop(by: string): Promise<void> {
     if (!this.current) return
     this.current.stoppedBy ??= by
-    this.current.study?.stop(by)
+    if (this.current.study) this.current.study.stop(by)
+    else this.current.creation.abort()
     await this.current.ended
   }
 }

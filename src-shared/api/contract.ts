@@ -320,14 +320,22 @@ export const contract = {
     request: z.object({ text: planText }),
     response: z.object({ comparison: runId }),
   },
-  /** the same for values of a link's timeout, which this run has measured; without values, the lab proposes three */
+  /** why `comparison:values` would measure the link first; null = it wouldn't. Fails where that would refuse */
+  'comparison:outlook': {
+    by: 'files',
+    request: z.object({ run: runId, link: z.string().max(200) }),
+    response: z.object({ first: textSchema.nullable() }),
+  },
+  /** as `comparison:start`, for values of a link's timeout, which this run has measured; without values, the lab proposes three */
   'comparison:values': {
     by: 'engine',
+    withinMs: 3 * 3_600_000,
     request: z
       .object({
         run: runId,
         link: z.string().max(200),
         latenciesMs: z.record(z.string().max(200), z.number().positive()),
+        isLatencyAssumed: z.boolean().optional(),
         valuesMs: z.array(z.number().nonnegative()).max(100),
       })
       .refine(({ link, latenciesMs }) => Object.hasOwn(latenciesMs, link)),

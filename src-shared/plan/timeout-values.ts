@@ -17,6 +17,7 @@ export const COMPARED_VALUES_MAX = 5
 /** The lab watches a fifth longer than the value, and for 15 minutes at most. */
 export const COMPARED_MS = { min: 1, max: 12 * 60_000 }
 const PROPOSED = 3
+const ASSUMED_STEP_MS = 100
 /** A bare number may count ms, seconds or minutes. */
 const STEPS_MS = [1, 1_000, 60_000]
 
@@ -38,6 +39,13 @@ export function comparableCall(
   return ms === null
     ? { refused: say.noTimeout(link, watched_ms), remedy: say.setTimeout(callerOf(link)) }
     : { refused: say.inCode(callerOf(link), link, ms), remedy: say.makeComparable(callerOf(link)) }
+}
+
+/** Returns a P99 for a link whose latency in production is not stated: twice its slowest usual call, rounded up. */
+export function assumedLatencyMs({ links }: Timeouts, link: string): number {
+  const calls = links.find((one) => one.link === link)?.calls.filter(({ kind }) => kind !== 'delivery') ?? []
+  const steps = calls.map(({ usual_ms }) => Math.ceil((2 * usual_ms) / ASSUMED_STEP_MS))
+  return ASSUMED_STEP_MS * Math.max(1, ...steps)
 }
 
 /** As `withValue`, but a time with a unit gets a smaller one if it has to: 400 ms for `1s` is `400ms`. */

@@ -20,7 +20,6 @@ import { forecastTimes } from '../../raft/sim/forecast'
 import type { Store } from '../../store/store'
 import { systemsFrom } from '../../applications/loading/read-system'
 import { portable } from '../../plans/plan-files'
-import { checkedPlan } from '../../plans/system-plan'
 import type { DataFolder } from '../../lab/processes/paths'
 import { seedsFor } from '../conditions'
 import { CurrentStudy } from '../current'
@@ -28,7 +27,8 @@ import { RunStudy, type RunStudyRequest } from '../run-study'
 import type { Study } from '../study'
 import { withTrustOfEnds } from '../../applications/loading/located'
 import { estimatedMs } from './estimate'
-import { changedSince, type PreparedValues, prepareValues, valuesStudy, type ValuesWanted } from './timeout-values'
+import { measureFirst, planFirstMeasurement } from './first-measurement'
+import { type PreparedValues, prepareValues, valuesStudy, type ValuesWanted } from './timeout-values'
 import { TrialStudy } from './trial-study'
 
 const { errors } = message.configurations
@@ -118,20 +118,22 @@ export class Comparisons {
     return this.begin({ ...read(planText), planText })
   }
 
-  /** Compares values for a timeout that a stored run has measured, as `start` does. */
-  startValues({ report, startedAt }: ReportModel, planText: string, wanted: ValuesWanted): Promise<string> {
-    const { errors: say } = message.timeoutValues
-    if (!report.timeouts) throw new FaultlineError('usage', say.notMeasured(wanted.link))
-    const file = changedSince(checkedPlan(planText, homedir()).plan, startedAt)
-    if (file !== null) throw new FaultlineError('usage', say.changed(file), say.measureAgain)
-    return this.beginValues(prepareValues(report, planText, wanted))
+  /** Compares values for a timeout that a stored run has measured, as `start` does. It first measures what that run lacks. */
+  startValues(model: ReportModel, planText: string, wanted: ValuesWanted): Promise<string> {
+    const { store, data } = this
+    const first = planFirstMeasurement(model, planText, wanted.link)
+    return this.beginValues(async (signal) =>
+      first
+        ? prepareValues(await measureFirst(first.planText, { store, data, signal }), first.planText, wanted)
+        : prepareValues(model.report, planText, wanted),
+    )
   }
 
   continue(id: string): Promise<string> {
     const record = this.store.studies.load(id)
     if (!record) throw new FaultlineError('not-found', errors.notFound(id))
     const result = record.result as ComparisonResult | null
-    if (result && 'link' in result) return this.beginValues({ question: result, planText: record.planText }, id)
+    if (result && 'link' in result) return this.beginValues(() => ({ question: result, planText: record.planText }), id)
     // Only its result has the question of a comparison of values.
     if (valueAt(record.planText, 'timeouts.slow') !== null)
       throw new FaultlineError(
@@ -164,15 +166,19 @@ export class Comparisons {
     return outcome
   }
 
-  private beginValues(prepared: PreparedValues, continued?: string): Promise<string> {
+  private beginValues(
+    prepare: (signal: AbortSignal) => PreparedValues | Promise<PreparedValues>,
+    continued?: string,
+  ): Promise<string> {
     const { store, data } = this
-    const study = valuesStudy(prepared, {
-      store,
-      data,
-      ...(continued !== undefined && { continued }),
-      onProgress: (progress, result) => this.onProgress({ ...progress, kind: 'figures', result, trials: [] }),
-    })
-    return this.current.begin(study.kind, () => study)
+    return this.current.begin('figures', async (signal) =>
+      valuesStudy(await prepare(signal), {
+        store,
+        data,
+        ...(continued !== undefined && { continued }),
+        onProgress: (progress, result) => this.onProgress({ ...progress, kind: 'figures', result, trials: [] }),
+      }),
+    )
   }
 
   private begin(request: Omit<ComparisonRequest, 'store' | 'data'>): Promise<string> {

@@ -43,6 +43,8 @@ export interface ValuesWanted {
   link: string
   /** by link; it has that of `link` */
   latenciesMs: Record<string, number>
+  /** the user has not stated the latency of `link`, so it is the lab's guess */
+  isLatencyAssumed?: boolean | undefined
   /** empty = the lab proposes three */
   valuesMs: readonly number[]
 }
@@ -133,6 +135,7 @@ export function prepareValues({ run, timeouts }: Report, measuredText: string, w
     setting,
     also_sets: sharing.map((one) => one.link).filter((other) => other !== link),
     latency_ms: latencyMs,
+    ...(wanted.isLatencyAssumed && { is_latency_assumed: true }),
     range,
     values,
   }
@@ -160,7 +163,8 @@ export function valuesStudy(
   return new RunStudy(design, { ...request, title, seeds: [seed], planText: prepared.planText })
 }
 
-function withValues(text: string, values: Record<string, unknown>): string {
+/** Returns the plan with these values, by path. @throws FaultlineError if it has no place for one */
+export function withValues(text: string, values: Record<string, unknown>): string {
   const assignments = Object.entries(values).map(([path, value]) => `${path}=${JSON.stringify(value)}`)
   const set = setValues(text, assignments, systemsFrom(homedir()))
   if ('refused' in set) throw refusal(set.refused)

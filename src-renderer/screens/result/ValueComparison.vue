@@ -1,15 +1,16 @@
-<!-- Starts the comparison of values for the timeout of a link, from the result that has measured it. -->
+<!-- Starts the comparison of values for the timeout of a link, from a run that has measured it. -->
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, onBeforeUnmount, ref, watch } from 'vue'
 import { grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
-import { comparableCall, valuesToCompare } from '@shared/plan/timeout-values'
+import { assumedLatencyMs, comparableCall, valuesToCompare } from '@shared/plan/timeout-values'
 import { rangeText, reasonsFor } from '@shared/result/timeouts/advice'
 import { rangeOfSetting } from '@shared/timeouts/range'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { formatDuration, parseDuration } from '@shared/yaml/units'
 import PanelBox from '../../parts/PanelBox.vue'
 import { comparison } from '../../stores/comparison'
+import { loadable } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
 
@@ -21,15 +22,26 @@ const links = props.timeouts.links.map((one) => one.link)
 const chosen = ref(links.find((one) => 'setting' in comparableCall(props.timeouts, one)) ?? links[0]!)
 const link = computed(() => props.link ?? chosen.value)
 const [latency, values] = [ref(''), ref('')]
-const stated = props.timeouts.advice?.latencies_ms ?? {}
+const stated = computed(() => props.timeouts.advice?.latencies_ms ?? {})
 watch(
   link,
   (now) => {
-    latency.value = Object.hasOwn(stated, now) ? formatDuration(stated[now]!) : ''
+    latency.value = Object.hasOwn(stated.value, now) ? formatDuration(stated.value[now]!) : ''
     values.value = ''
   },
   { immediate: true },
 )
+
+const { value: outlook, failure: refusal, isLoading, load } = loadable('comparison:outlook')
+const look = (): Promise<void> => load({ run: props.run, link: link.value })
+watch([() => props.run, link], look, { immediate: true })
+// The user follows the advice in an editor, and then comes back.
+window.addEventListener('focus', look)
+let isShown = true
+onBeforeUnmount(() => {
+  isShown = false
+  window.removeEventListener('focus', look)
+})
 
 const timesIn = (typed: string) =>
   typed
@@ -39,70 +51,89 @@ const timesIn = (typed: string) =>
 const msIn = (typed: string): number[] => timesIn(typed).flatMap((one) => (one.ok ? one.value : []))
 const problemIn = (typed: string) => timesIn(typed).find((one) => !one.ok)?.message
 
-const call = computed(() => comparableCall(props.timeouts, link.value))
-const latencyMs = computed(() => msIn(latency.value)[0] || null)
-const latenciesMs = computed(() => ({ ...stated, ...(latencyMs.value && { [link.value]: latencyMs.value }) }))
-const range = computed(() =>
-  'refused' in call.value
-    ? null
-    : rangeOfSetting(props.timeouts, call.value.setting, {
-        ...props.timeouts.advice!,
-        latencies_ms: latenciesMs.value,
-      }),
-)
-const proposed = computed(() =>
-  'setting' in call.value && latencyMs.value ? valuesToCompare(call.value.setting, range.value!) : [],
-)
+const assumedMs = computed(() => assumedLatencyMs(props.timeouts, link.value))
+const typedMs = computed(() => msIn(latency.value)[0] || null)
+const latenciesMs = computed(() => ({ ...stated.value, [link.value]: typedMs.value ?? assumedMs.value }))
+/** null = the setting is not known yet */
+const known = computed(() => {
+  const call = comparableCall(props.timeouts, link.value)
+  if ('refused' in call || outlook.value?.first) return null
+  const basis = { ...props.timeouts.advice!, latencies_ms: latenciesMs.value }
+  const range = rangeOfSetting(props.timeouts, call.setting, basis)
+  return { range, proposed: valuesToCompare(call.setting, range) }
+})
 const problem = computed(() => problemIn(latency.value) ?? problemIn(values.value))
+const isStarting = ref(false)
+
 const explanation = computed(() => {
-  if ('refused' in call.value) return [call.value.refused, call.value.remedy ?? ''].map(translated)
+  if (refusal.value) return [refusal.value.message, refusal.value.remedy ?? ''].map(translated)
   if (problem.value) return [translated(problem.value)]
-  if (latencyMs.value === null) return [say.latencyHint]
-  return [texts.timeoutValues.document.range(rangeText(range.value!)), ...reasonsFor(range.value!)]
+  const first = outlook.value?.first
+  if (first && isStarting.value) return [say.measuring]
+  const range = known.value?.range
+  return [
+    ...(first ? [translated(first)] : []),
+    ...(typedMs.value === null ? [say.assumed(assumedMs.value)] : []),
+    ...(range && typedMs.value ? [texts.timeoutValues.document.range(rangeText(range)), ...reasonsFor(range)] : []),
+  ]
 })
 
 async function start(): Promise<void> {
-  const wanted = { run: props.run, link: link.value, latenciesMs: latenciesMs.value, valuesMs: msIn(values.value) }
-  if (await comparison.startValues(wanted)) navigation.go('compare')
+  isStarting.value = true
+  const hasBegun = await comparison.startValues({
+    run: props.run,
+    link: link.value,
+    latenciesMs: latenciesMs.value,
+    isLatencyAssumed: typedMs.value === null,
+    valuesMs: msIn(values.value),
+  })
+  isStarting.value = false
+  if (hasBegun && isShown) navigation.go('compare', navigation.current)
 }
 </script>
 
 <template>
   <component :is="props.link ? 'div' : PanelBox" v-bind="props.link ? {} : { title: say.title }">
-    <form class="fields" @submit.prevent="start">
-      <label v-if="!props.link" class="in-row gap-2">
-        {{ say.link }}
-        <select v-model="chosen">
-          <option v-for="one in links" :key="one">{{ one }}</option>
-        </select>
-      </label>
-      <label class="in-row gap-2">
-        {{ say.latency }}
-        <input
-          v-model="latency"
-          class="latency mono"
-          placeholder="P99"
-          spellcheck="false"
-          :disabled="!range"
-          :aria-invalid="problemIn(latency) !== undefined"
-        />
-      </label>
-      <label class="in-row gap-2">
-        {{ say.values }}
-        <input
-          v-model="values"
-          class="mono"
-          :placeholder="proposed.map(formatDuration).join(', ')"
-          spellcheck="false"
-          :disabled="!range"
-          :aria-invalid="problemIn(values) !== undefined"
-        />
-      </label>
-      <button type="submit" class="action primary" :disabled="!range || !latencyMs || !!problem || !live.canStart">
-        {{ say.start }}
-      </button>
+    <form class="in-column gap-2" @submit.prevent="start">
+      <div v-if="!props.link || !refusal" class="fields">
+        <label v-if="!props.link">
+          {{ say.link }}
+          <select v-model="chosen">
+            <option v-for="one in links" :key="one">{{ one }}</option>
+          </select>
+        </label>
+        <template v-if="!refusal">
+          <label>
+            {{ say.latency }}
+            <input
+              v-model="latency"
+              class="latency mono"
+              :placeholder="formatDuration(assumedMs)"
+              spellcheck="false"
+              :aria-invalid="problemIn(latency) !== undefined"
+            />
+          </label>
+          <label>
+            {{ say.values }}
+            <input
+              v-model="values"
+              class="values mono"
+              :placeholder="known?.proposed.map(formatDuration).join(', ') ?? say.proposed"
+              spellcheck="false"
+              :aria-invalid="problemIn(values) !== undefined"
+            />
+          </label>
+          <button
+            type="submit"
+            class="action primary"
+            :disabled="(isLoading && !outlook) || isStarting || !!problem || !live.canStart"
+          >
+            {{ say.start }}
+          </button>
+        </template>
+      </div>
+      <p class="soft" aria-live="polite">{{ grammar.sentences(explanation) }}</p>
     </form>
-    <p class="soft" aria-live="polite">{{ grammar.sentences(explanation) }}</p>
   </component>
 </template>
 
@@ -110,11 +141,20 @@ async function start(): Promise<void> {
 .fields {
   display: flex;
   flex-wrap: wrap;
-  gap: var(--gap-2) var(--gap-4);
-  margin-bottom: var(--gap-2);
+  align-items: end;
+  gap: var(--gap-2);
+}
+
+label {
+  display: grid;
+  gap: var(--gap-1);
 }
 
 .latency {
-  width: 90px;
+  width: 136px;
+}
+
+.values {
+  width: 176px;
 }
 </style>

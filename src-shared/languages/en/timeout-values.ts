@@ -4,7 +4,7 @@ import { duration } from './numbers'
 
 const percent = (ratio: number) => `${Number((100 * ratio).toFixed(2))} %`
 const makeComparable = (service: string) =>
-  `To compare values, let ${service} read it from a variable, such as TIMEOUT_MS, and set that in its env.`
+  `To compare values, let ${service} read it from a variable, such as TIMEOUT_MS, and set that variable in your compose file or description.`
 
 export const timeoutValues = {
   title: (link: string) => `Which timeout for ${link}?`,
@@ -38,8 +38,10 @@ export const timeoutValues = {
     noTimeout: (link: string, watchedMs: number) => `${link} showed no timeout within ${duration(watchedMs)}.`,
     setTimeout: (service: string) =>
       `If it has a longer one, raise --longest. If not, add one. ${makeComparable(service)}`,
+    addTimeout: (service: string) =>
+      `Add one that ${service} reads from a variable, such as TIMEOUT_MS, and set that variable in your compose file or description.`,
     inCode: (service: string, link: string, ms: number) =>
-      `No variable of ${service} was found that sets the timeout of ${link}, which is ${duration(ms)}. It is probably in the code, or a library's default.`,
+      `No variable of ${service} was found for the timeout of ${duration(ms)} on ${link}, so it is probably in the code, or a library's default.`,
     makeComparable,
     notSlowable: (link: string) =>
       `Values for ${link} can't be compared: no request makes a call on it that the lab can read.`,
@@ -51,8 +53,12 @@ export const timeoutValues = {
     startAgain: 'Start it again from the result of the timeouts.',
     notWhole: (name: string, ms: number, value: string, valueMs: number) =>
       `${name} can't express ${duration(ms)}. It is a whole number, and ${value} means ${duration(valueMs)}.`,
-    changed: (file: string) => `${file} has changed since these timeouts were measured.`,
-    measureAgain: 'Measure the timeouts again, and compare from that result.',
+  },
+  /** why a link is measured before its values are compared */
+  first: {
+    changed: (file: string) => `${file} has changed, so the lab first measures this timeout again.`,
+    incomplete: 'The last measurement is incomplete, so the lab first measures this timeout again.',
+    unproven: (names: string[]) => `The lab first checks whether ${listed(names, 'or')} sets this timeout.`,
   },
   changes: {
     title: 'What to change',
@@ -160,6 +166,8 @@ export const timeoutValues = {
     },
     alsoSets: (links: readonly string[]) =>
       `This also changes the timeout of ${listed(links)}, which was not compared.`,
+    assumed: (ms: number) =>
+      `This assumes a P99 of ${duration(ms)}. If the link is slower in production, compare again with its real latency.`,
     columns: {
       value: 'Value',
       lost: 'Good answers lost',
@@ -191,7 +199,10 @@ export const timeoutValues = {
     title: 'Compare values',
     link: 'Link',
     latency: 'Latency in production',
-    latencyHint: "The link's P99 or P99.9 from your monitoring. This computer's latency is no guide.",
+    assumed: (ms: number) =>
+      `The latency of ${duration(ms)} is an assumption. If you know the link's P99 from your monitoring, enter that.`,
+    proposed: 'chosen by the lab',
+    measuring: 'Measuring this timeout. The comparison starts right after that.',
     values: 'Values',
     start: 'Compare values',
     other: 'New comparison',

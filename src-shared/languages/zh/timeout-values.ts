@@ -5,7 +5,7 @@ import { duration } from './numbers'
 
 const percent = (ratio: number) => `${Number((100 * ratio).toFixed(2))}%`
 const makeComparable = (service: string) =>
-  `要比较取值，请让 ${service} 从变量（如 TIMEOUT_MS）读取它，并在其 env 中设置该变量。`
+  `要比较取值，请让 ${service} 从变量（如 TIMEOUT_MS）读取它，并在 compose 文件或系统描述中设置该变量。`
 
 export const timeoutValues: typeof en.timeoutValues = {
   title: (link) => `${link} 该用多长的超时？`,
@@ -37,8 +37,9 @@ export const timeoutValues: typeof en.timeoutValues = {
     seeResult: '原因见测量结果中未测量的部分。',
     noTimeout: (link, watchedMs) => `${link} 在 ${duration(watchedMs)} 内没有超时。`,
     setTimeout: (service) => `如果它的超时更长，请调大 --longest；如果没有超时，请加上。${makeComparable(service)}`,
+    addTimeout: (service) => `请加上超时，让 ${service} 从变量（如 TIMEOUT_MS）读取它，并在 compose 文件或系统描述中设置该变量。`,
     inCode: (service, link, ms) =>
-      `没有在 ${service} 中找到决定 ${link} 超时（${duration(ms)}）的变量。该值可能写在代码中，或是库的默认值。`,
+      `没有在 ${service} 中找到决定 ${link} 超时（${duration(ms)}）的变量，该值可能写在代码中，或是库的默认值。`,
     makeComparable,
     notSlowable: (link) => `无法比较 ${link} 的取值：没有请求会在其上发出可解析的调用。`,
     count: (most) => `请给出 2 到 ${most} 个不同的取值。`,
@@ -49,8 +50,11 @@ export const timeoutValues: typeof en.timeoutValues = {
     startAgain: '请从超时的测量结果重新开始。',
     notWhole: (name, ms, value, valueMs) =>
       `${name} 无法表示 ${duration(ms)}。它是整数，${value} 表示 ${duration(valueMs)}。`,
-    changed: (file) => `测量这些超时之后，${file} 已被修改。`,
-    measureAgain: '请重新测量超时，再从新结果开始比较。',
+  },
+  first: {
+    changed: (file) => `${file} 已被修改，因此会先重新测量此超时。`,
+    incomplete: '上次测量不完整，因此会先重新测量此超时。',
+    unproven: (names) => `会先确认此超时是否由 ${listed(names, 'or')} 决定。`,
   },
   changes: {
     title: '修改建议',
@@ -142,6 +146,7 @@ export const timeoutValues: typeof en.timeoutValues = {
       return range === null ? '范围为空；解决办法见下方说明。' : `请比较范围内的取值：${range}。`
     },
     alsoSets: (links) => `这也会改变 ${listed(links)} 的超时，而它未参与比较。`,
+    assumed: (ms) => `以上假设 P99 为 ${duration(ms)}。如果该链路在生产环境中更慢，请用实际延迟重新比较。`,
     columns: { value: '取值', lost: '丢失的正常响应', waited: '等待时间', timeout: '实测超时', attempts: '尝试次数' },
     withHidden: (lost, hidden) => `${percent(lost)}（${percent(hidden)} 被掩盖）`,
     waited: (ms, got) => {
@@ -164,7 +169,9 @@ export const timeoutValues: typeof en.timeoutValues = {
     title: '比较取值',
     link: '链路',
     latency: '生产环境延迟',
-    latencyHint: '监控中该链路的 P99 或 P99.9。本机的延迟没有参考价值。',
+    assumed: (ms) => `${duration(ms)} 的延迟只是假设。如果监控中有该链路的 P99，请填入。`,
+    proposed: '自动选择',
+    measuring: '正在测量此超时，完成后立即开始比较。',
     values: '取值',
     start: '比较取值',
     other: '新的对比',

@@ -38,6 +38,7 @@ export function describeValues(result: ValuesResult): Document {
       next: [
         isChange ? editText(setting, best!.value) : say.next(answer, range.is_empty ? null : rangeText(range)),
         ...(isChange && result.also_sets.length > 0 ? [say.alsoSets(result.also_sets)] : []),
+        ...(result.is_latency_assumed ? [say.assumed(latencyMs)] : []),
       ],
     },
     {

@@ -20,6 +20,8 @@ export interface ValuesQuestion {
   /** the other links whose timeouts it sets too */
   also_sets: string[]
   latency_ms: number
+  /** the user has not stated it */
+  is_latency_assumed?: true
   range: TimeoutRange
   /** in ascending order. `value` is in the setting's own form */
   values: { value: string; value_ms: number }[]

@@ -49,7 +49,7 @@ it(
 it('a variable that only happens to have the value of the timeout is not compared', { timeout: LIMIT_MS }, async () => {
   const { code, text } = await compare('ignored', '300ms,1s')
   expect(code).not.toBe(0)
-  expect(text).toContain('No variable of web was found that sets the timeout of web->ignored')
+  expect(text).toMatch(/No variable of web was found for the timeout of \d+ ms on web->ignored/)
 })
 
 it.each([
