@@ -174,7 +174,7 @@ function save(): void {
   grid-template-columns: max-content minmax(0, 1fr);
   align-items: baseline;
   max-height: 62vh;
-  padding: 2px;
+  padding: var(--gap-1);
   overflow-y: auto;
 }
 
