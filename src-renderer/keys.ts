@@ -25,6 +25,7 @@ export function useKeys(): void {
       navigation.isPaletteOpen = true
       return
     }
+    if (event.key === 'F1') return navigation.go('handbook')
     if (event.target instanceof HTMLElement && event.target.matches('input, textarea, select, [contenteditable]'))
       return
     const action = actionOf(event)

@@ -5,6 +5,7 @@ import type { Channel, RequestOf, ResponseOf } from '@shared/api/contract'
 import { SEALED_EXTENSION } from '@shared/api/drills'
 import { FaultlineError, type FailureCode } from '@shared/failure'
 import { texts } from '@shared/languages'
+import { language } from '@shared/languages/language'
 import { asMessage, message } from '@shared/languages/message'
 import type { Document } from '@shared/result/document'
 import type { ReportFormat } from '@shared/result/formats'
@@ -15,13 +16,15 @@ import { newestDay, teamOf } from '@shared/run/drills/team'
 import type { ReportModel } from '@shared/run/report'
 import { noDescriptions } from '@shared/descriptions/in-plan'
 import { logError } from '../lab/processes/error-log'
-import { dataFolder } from '../lab/processes/paths'
+import { dataFolder, resourcePath } from '../lab/processes/paths'
+import { Handbook } from '../files/handbook'
 import { replaceFile } from '../files/write'
 import { type Printer, render, renderCheckup, renderDocument, renderRepeat } from '../report/formats'
 import { postmortemOf, renderPostmortem } from '../report/postmortem'
 import { fileNameOf, proposedPath, reportFileName, saveAs } from '../report/save'
 import type { Backend } from './backend'
 import { chooseFile, choosePath, openFile, openResults, openSources, openSystemOfDrill } from './dialogs'
+import { handbookHandlers } from './handbook'
 import type { ShellHandlers } from './ipc'
 import type { MasterWindow } from './master-window'
 import { paperIn, printPdf } from './pdf'
@@ -76,6 +79,7 @@ export function shellHandlers(
 
   return {
     ...settings,
+    ...handbookHandlers(new Handbook(resourcePath('handbook')), language, (address) => shell.openExternal(address)),
     'app:info': () => ({ version: app.getVersion(), dataDir: dataFolder().root, platform: process.platform }),
     'app:error': (parts) => {
       logError('window', Object.assign(new Error(), parts))

@@ -25,7 +25,7 @@ const policyWith = (nonce: string): string =>
     "frame-ancestors 'none'",
   ].join('; ')
 
-const TYPES: Record<string, string> = {
+export const FILE_TYPES: Record<string, string> = {
   '.html': 'text/html; charset=utf-8',
   '.js': 'text/javascript; charset=utf-8',
   '.css': 'text/css; charset=utf-8',
@@ -45,7 +45,7 @@ export function locatePage(address: string, root: string): { path: string; type:
   const name = decode(url.pathname === '/' ? '/index.html' : url.pathname)
   if (name === null || name.includes('\0')) return null
   const path = resolve(root, `.${sep}${name}`)
-  const type = TYPES[extname(path)]
+  const type = FILE_TYPES[extname(path)]
   return path.startsWith(root + sep) && type ? { path, type } : null
 }
 

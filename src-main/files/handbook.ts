@@ -49,10 +49,14 @@ export class Handbook {
     return known.find((one) => one.startsWith(name)) ?? nearestWord(name, known)
   }
 
-  /** Returns a page in this language, or in English if it is not translated. */
-  read({ folder, name }: Page, language: Language): { title: string; text: string } {
+  /** Returns the file of a page in this language, or the English one if it is not translated. */
+  fileOf({ folder, name }: Page, language: Language): string {
     const translated = join(this.root, language, folder, `${name}.md`)
-    const text = readFileSync(existsSync(translated) ? translated : join(this.root, folder, `${name}.md`), 'utf8')
+    return existsSync(translated) ? translated : join(this.root, folder, `${name}.md`)
+  }
+
+  read(page: Page, language: Language): { title: string; text: string } {
+    const text = readFileSync(this.fileOf(page, language), 'utf8')
     return { title: /^# (.*)$/m.exec(text)?.[1] ?? '', text }
   }
 }

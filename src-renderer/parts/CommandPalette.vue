@@ -41,6 +41,7 @@ const commands = computed((): Command[] => [
     kind: t.app.palette.screen,
     run: () => navigation.go(screen),
   })),
+  { name: t.handbook.search, kind: t.app.palette.action, run: () => navigation.go('handbook') },
   ...(live.canStart
     ? [{ name: t.live.playground, kind: t.app.palette.action, run: () => void startPlayground() }]
     : []),

@@ -1,8 +1,8 @@
-<!-- The list of keyboard shortcuts, and the way to the catalogue of faults. -->
+<!-- The list of keyboard shortcuts. -->
 <script setup lang="ts">
 import { MASTER_KEYS } from '@shared/run/drills/game-day'
 import { t } from '../i18n'
-import { navigation, shortcuts } from '../stores/navigation'
+import { shortcuts } from '../stores/navigation'
 import DialogBox from './DialogBox.vue'
 
 const isOpen = defineModel<boolean>('open', { required: true })
@@ -14,17 +14,13 @@ const KEYS = [
   { keys: MASTER_KEYS.show, text: t.gameDay.menu.show },
   { keys: MASTER_KEYS.hide, text: t.gameDay.menu.hide },
   { keys: ['Esc'], text: t.app.help.zoom },
+  { keys: ['F1'], text: t.handbook.search },
   { keys: ['?'], text: t.app.help.help },
 ]
-
-function showFaults(): void {
-  isOpen.value = false
-  navigation.go('faults', navigation.current)
-}
 </script>
 
 <template>
-  <DialogBox v-model:open="isOpen" :title="t.app.help.title" :text="t.app.help.keys">
+  <DialogBox v-model:open="isOpen" :title="t.app.help.keys" :hint="t.app.help.keys">
     <dl class="facts">
       <template v-for="entry in KEYS" :key="entry.text">
         <dt class="in-line gap-1">
@@ -35,7 +31,6 @@ function showFaults(): void {
     </dl>
     <template #buttons>
       <button type="button" class="action" @click="isOpen = false">{{ t.app.help.close }}</button>
-      <button type="button" class="action" @click="showFaults">{{ t.app.nav.faults }}</button>
     </template>
   </DialogBox>
 </template>

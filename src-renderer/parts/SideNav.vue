@@ -44,12 +44,7 @@ const items = computed(() =>
       {{ t.app.nav[item.screen] }}
       <span v-if="isActive[item.screen]" class="dot to-end" role="img" :aria-label="t.app.nav.running" />
     </button>
-    <div class="foot">
-      <button type="button" class="item in-row soft" aria-keyshortcuts="?" @click="navigation.isHelpOpen = true">
-        <span class="question" aria-hidden="true">?</span>{{ t.app.nav.help }}
-      </button>
-      <p v-if="engine.status" class="engine soft">{{ t.app.engine[engine.status.state] }}</p>
-    </div>
+    <p v-if="engine.status" class="engine soft">{{ t.app.engine[engine.status.state] }}</p>
   </nav>
 </template>
 
@@ -112,17 +107,12 @@ svg path {
   background: var(--accent);
 }
 
-.question {
-  width: 18px;
-  text-align: center;
-}
-
-.foot {
+.item.handbook {
   margin-top: auto;
 }
 
 .engine {
-  padding: 4px 10px 0;
+  padding: 2px 10px 0;
   font-size: var(--text-tiny);
 }
 </style>

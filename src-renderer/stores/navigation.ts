@@ -8,7 +8,8 @@ import { createStore } from './store'
  * Its name is `app.nav.home` in `src-shared/languages/en/window/app.ts`.
  *
  * `icon` is an SVG path in a box of 20 by 20. A screen with a `parent` is not in the navigation, which highlights the
- * parent instead. Ctrl and `key` open a screen. Live is the last entry, so that the others stay in place when it appears.
+ * parent instead. Ctrl and `key` open a screen. Live comes last, so that the others stay in place when it appears.
+ * Only Help follows it, at the foot of the navigation.
  */
 const screens = {
   home: { key: '1', icon: 'M3 9.5 10 3l7 6.5V17h-5v-4H8v4H3z' },
@@ -26,6 +27,7 @@ const screens = {
   drills: { key: '7', icon: 'M5 14V9a5 5 0 0 1 10 0v5M3 14h14M8.5 17h3M10 2v2' },
   settings: { key: '9', icon: 'M3 6h9M15 6h2M3 14h2M8 14h9M12 4v4M5 12v4' },
   live: { key: '3', icon: 'M2 10h4l2-6 4 12 2-6h4' },
+  handbook: { key: '/', icon: 'M10 2a8 8 0 1 0 0 16 8 8 0 0 0 0-16M7.7 8a2.3 2.3 0 1 1 3.3 2q-1 .5-1 1.4M10 14v.1' },
 } as const
 
 export type Screen = keyof typeof screens

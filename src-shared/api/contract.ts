@@ -19,6 +19,7 @@ import { REPEATS_MAX } from '../plan/variants/run-comparison'
 import type { ComparisonOutcome, ComparisonProgress } from '../run/studies/comparison'
 import { checkupChannels } from './checkups'
 import { drillChannels } from './drills'
+import { handbookChannels } from './handbook'
 import { postmortemChannels } from './postmortems'
 import type { LiveFrame } from '../run/live'
 import { planChannels } from './plans'
@@ -231,6 +232,7 @@ export const contract = {
   ...planChannels,
   ...checkupChannels,
   ...drillChannels,
+  ...handbookChannels,
   ...postmortemChannels,
   ...questionChannels,
   ...systemChannels,

@@ -6,7 +6,7 @@ import { expectToFit } from './layout'
 import { expect, shoot, testInSharedWindow as test } from './lab'
 import { entry } from './screens'
 
-const ENTRIES = ['Home', 'Systems', 'Experiments', 'Results', 'Drills', 'Settings']
+const ENTRIES = ['Home', 'Systems', 'Experiments', 'Results', 'Drills', 'Settings', 'Help']
 /** The key of each screen, the entry that the navigation highlights for it, and its heading. */
 const SCREENS = [
   ['1', 'Home', 'Find out how'],
@@ -46,16 +46,17 @@ test('axe finds nothing serious on any screen, nor in the help, and every screen
   await expectToFit(lab, 'raft-lab')
 
   await page.keyboard.press('?')
-  const help = page.getByRole('dialog', { name: 'Help' })
+  const help = page.getByRole('dialog', { name: 'Keyboard shortcuts' })
   await expect(help).toContainText('Shift')
   await expectAccessible(page)
   await shoot(page, 'help')
   await page.keyboard.press('Escape')
   await expect(help).toBeHidden()
   await screens.getByRole('button', { name: 'Help' }).click()
-  await help.getByRole('button', { name: 'Fault catalogue' }).click()
+  await page.getByRole('button', { name: 'Fault catalogue' }).click()
   await expect(page.getByRole('heading', { name: 'Fault catalogue' })).toBeVisible()
-  await page.getByRole('button', { name: '← Raft lab' }).click()
+  await page.getByRole('button', { name: '← Help' }).click()
+  await page.getByRole('button', { name: '← Back' }).click()
   await page.getByRole('button', { name: 'Compare' }).click()
   await expect(page.getByRole('slider', { name: 'Longest timeout of configuration 1' })).toBeVisible()
 })

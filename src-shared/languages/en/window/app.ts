@@ -14,7 +14,7 @@ export const app = {
     drills: 'Drills',
     faults: 'Fault catalogue',
     settings: 'Settings',
-    help: 'Help',
+    handbook: 'Help',
     running: 'a run is in progress',
   },
   engine: {
@@ -69,7 +69,6 @@ export const app = {
   },
   systems: { faultline: 'Raft lab', etcd: 'etcd', described: 'described system' },
   help: {
-    title: 'Help',
     keys: 'Keyboard shortcuts',
     close: 'Close',
     run: 'Run the open plan, try the open description, or run the sample',

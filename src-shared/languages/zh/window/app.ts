@@ -16,7 +16,7 @@ export const app: typeof en.app = {
     drills: '故障演练',
     faults: '故障库',
     settings: '设置',
-    help: '帮助',
+    handbook: '帮助',
     running: '有运行正在进行',
   },
   engine: {
@@ -59,7 +59,6 @@ export const app: typeof en.app = {
   },
   systems: { faultline: 'Raft 实验室', etcd: 'etcd', described: '自定义系统' },
   help: {
-    title: '帮助',
     keys: '键盘快捷键',
     close: '关闭',
     run: '运行打开的计划、试运行打开的描述文件，或运行示例',

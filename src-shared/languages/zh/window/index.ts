@@ -2,6 +2,7 @@
 import { app } from './app'
 import { drills } from './drills'
 import { gameDay } from './game-day'
+import { handbook } from './handbook'
 import { live } from './live'
 import { ownSystems } from './own-systems'
 import { plans } from './plans'
@@ -18,6 +19,7 @@ export const window = {
   drills,
   faults,
   gameDay,
+  handbook,
   home,
   live,
   ownSystems,
