@@ -21,6 +21,7 @@ import { doctor, examples } from './stores/lists'
 import { live } from './stores/live'
 import { navigation } from './stores/navigation'
 import { notice } from './stores/notice'
+import { presenting } from './stores/presenting'
 import { queue } from './stores/queue'
 import { repeat } from './stores/repeat'
 import { result } from './stores/result'
@@ -46,6 +47,7 @@ const unsubscribe: (() => void)[] = []
 onMounted(() =>
   unsubscribe.push(engine.watchEngine(), live.watchFrames(), comparison.watchProgress(), checkup.watchProgress()),
 )
+onMounted(() => unsubscribe.push(presenting.watchZoom()))
 onMounted(queue.forgetEarlier)
 /** Files and programs may have changed while another window was used. */
 const refreshSystems = (): void => void (live.isRunning || systems.refresh())
@@ -120,7 +122,7 @@ watch(
 <style scoped>
 .window {
   display: grid;
-  grid-template-columns: 160px minmax(0, 1fr);
+  grid-template-columns: auto minmax(0, 1fr);
   height: 100%;
 }
 

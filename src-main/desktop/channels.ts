@@ -99,6 +99,7 @@ export function shellHandlers(
       if (request.isGameDay) master.show()
       return started
     },
+    'drill:read': ({ drill }) => master.read(drill),
     'master:hide': () => master.hide(),
     'drill:seal': async (request) => {
       const { name, content } = await ask('drill:sealed', request)

@@ -2,7 +2,7 @@
 import { existsSync, mkdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { app, type BrowserWindow, dialog, nativeTheme, protocol } from 'electron'
-import type { Settings } from '@shared/api/settings'
+import { PRESENTING, type Settings } from '@shared/api/settings'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { logError, logUncaught } from '../lab/processes/error-log'
@@ -25,6 +25,7 @@ import { engineRuntime } from './runtime'
 import { applyToEnvironment, readAppSettings } from './settings'
 import { smokeTest } from './smoke'
 import { openMainWindow, restrictPages, setMenu } from './window'
+import { applyZoom, zoomMenu } from './zoom'
 
 async function boot(): Promise<void> {
   prepareEnvironment()
@@ -89,7 +90,6 @@ async function boot(): Promise<void> {
   // Replaces Electron's own handlers, which would show a dialog. Nobody can answer it at a shutdown or in a terminal.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => exit.now())
   engine.start()
-  setMenu(process.platform, master.menu())
   restrictPages()
   const active = {
     language: settings.language,
@@ -100,9 +100,15 @@ async function boot(): Promise<void> {
   const changeSettings = (changes: Partial<Settings>) => {
     settings = { ...settings, ...changes }
     nativeTheme.themeSource = settings.theme
+    if (changes.zoom === PRESENTING) window?.maximize()
+    if (changes.zoom !== undefined && window) applyZoom(window, changes.zoom)
     replaceFile(settingsPath, JSON.stringify(settings, null, 2))
     return shownSettings()
   }
+  const zoom = zoomMenu((focused, factor) =>
+    focused === window ? changeSettings({ zoom: factor }) : applyZoom(focused, factor),
+  )
+  setMenu(process.platform, zoom, master.menu())
   /** Restarts in the language of the settings, unless the user keeps a run that is in progress. */
   const restart = (): Record<string, never> => {
     delete process.env.FAULTLINE_LANG
@@ -127,6 +133,8 @@ async function boot(): Promise<void> {
 
   window = openMainWindow(join(app.getPath('userData'), 'window.json'))
   window.on('close', requestExit)
+  window.on('resize', () => settings.zoom === PRESENTING && applyZoom(window, PRESENTING))
+  window.webContents.once('did-navigate', () => applyZoom(window, settings.zoom))
   await window.loadURL(`${ORIGIN}/index.html`)
   if (app.commandLine.hasSwitch('smoke')) {
     process.stdout.write(`${JSON.stringify(await smokeTest(window, engine, () => lastFrame))}\n`)

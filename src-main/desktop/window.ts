@@ -90,25 +90,24 @@ function isOwnAddress(address: string): boolean {
 }
 
 /**
- * Sets the application menu. It has the standard entries for copy, zoom and quit, but none that reloads the page, which
+ * Sets the application menu. It has the standard entries for copy and quit, but none that reloads the page, which
  * would forget what was done by hand.
  *
+ * @param zoom the entries that zoom
  * @param more menus of the app itself
  */
-export function setMenu(platform: NodeJS.Platform, ...more: MenuItemConstructorOptions[]): void {
+export function setMenu(
+  platform: NodeJS.Platform,
+  zoom: MenuItemConstructorOptions[],
+  ...more: MenuItemConstructorOptions[]
+): void {
   Menu.setApplicationMenu(
     Menu.buildFromTemplate([
       ...(platform === 'darwin' ? [{ role: 'appMenu' as const }] : [{ role: 'fileMenu' as const }]),
       { role: 'editMenu' },
       {
         label: 'View',
-        submenu: [
-          { role: 'resetZoom' },
-          { role: 'zoomIn' },
-          { role: 'zoomOut' },
-          { type: 'separator' },
-          { role: 'togglefullscreen' },
-        ],
+        submenu: [...zoom, { type: 'separator' }, { role: 'togglefullscreen' }],
       },
       ...more,
       { role: 'windowMenu' },

@@ -50,9 +50,9 @@ export class Dashboard implements MonitoringObserver {
 
   private readingOf(seen: Seen, overS: number): NodeReading {
     const values: NodeReading['values'] = {}
-    const add = (place: string, own: Values): void => {
+    const add = (node: string, own: Values): void => {
       for (const [metric, value] of Object.entries(own) as [NodeMetric, number | null][])
-        if (value !== null) (values[metric] ??= {})[place] = toThousandth(value)
+        if (value !== null) (values[metric] ??= {})[node] = toThousandth(value)
     }
     for (const { id, lag } of seen.nodes) {
       add(id, { health: this.probes.get(id)?.answeredMs ?? null })
@@ -65,7 +65,7 @@ export class Dashboard implements MonitoringObserver {
       if (seen.capabilities.includes('event-loop'))
         add(id, { 'loop-lag': largest(reports.map((report) => innerOf(report)?.loopLagMsMax ?? null)) })
     }
-    for (const { name } of seen.services) add(name, callsTo(name, seen.calls))
+    for (const { name, nodes } of seen.services) for (const node of nodes) add(node, callsTo(name, node, seen.calls))
     const silent = [...this.probes.values()].filter(({ answeredMs }) => answeredMs === null).map(({ node }) => node)
     return { atMs: seen.nowMs, values, silent }
   }
@@ -100,8 +100,10 @@ function insideOf(reports: readonly NodeSample[], earlier: NodeSample | null): V
 }
 
 /** With several callers, the time is the median of the slowest link. */
-function callsTo(service: string, calls: LiveFrame['calls']): Values {
-  const links = calls.filter(({ link }) => link.endsWith(`->${service}`))
+function callsTo(service: string, node: string, calls: LiveFrame['calls']): Values {
+  const links = calls
+    .filter(({ link }) => link.endsWith(`->${service}`))
+    .map((all) => ({ ...all, ...all.replicas?.[node] }))
   if (links.length === 0) return {}
   const isUncounted = links.some(({ perS, bytesPerS }) => perS === null && bytesPerS > 0)
   return {

@@ -24,6 +24,7 @@ import { Comparisons } from '../studies/compare/comparisons'
 import { examine, MEASURED } from './doctor'
 import { findingDrills } from '../drills/findings'
 import { bundledDrillNamed, DrillLibrary } from '../drills/library'
+import { listScenarios } from '../drills/master'
 import { referencesOf } from '../drills/references'
 import { resultFileOf, TeamResults } from '../drills/results'
 import { PlanLibrary } from '../plans/plan-library'
@@ -105,6 +106,7 @@ function boot(): void {
     'library:restore': ({ id }) => library.restore(id),
     'library:open': ({ path }) => library.open(path),
     'drills:list': () => drills.list(),
+    'master:scenarios': listScenarios,
     'drill:sealed': ({ source }) => drills.seal(source, (drill) => referencesOf(archive, drill)),
     'drill:open': ({ path, system }) => {
       const opened = drills.open(path, { folder: process.cwd(), opened: systems.files(), named: system })

@@ -25,6 +25,7 @@ export class ServiceWindow {
   readonly feeds: RegularLinks
   private readonly named: readonly WorkloadRequest[]
   private readonly links: readonly string[]
+  private readonly services: Plan['cluster']['services']
   /** links on which an HTTP call was seen. Others may carry TLS or another protocol */
   private readonly readable = new Set<string>()
   private current = binFrom(0)
@@ -34,6 +35,7 @@ export class ServiceWindow {
   constructor(plan: Plan) {
     this.named = has(plan, 'named-requests') ? requestsSent(plan) : []
     this.links = linkNames(plan.cluster)
+    this.services = plan.cluster.services
     this.workers = new RegularLinks(plan, 'workers.resumed')
     this.feeds = new RegularLinks(plan, 'feeds.resumed')
   }
@@ -79,14 +81,22 @@ export class ServiceWindow {
     const calls = this.links.map((link) => {
       const ended = bins.flatMap((bin) => bin.calls.filter((one) => one.link === link))
       const traffic = bins.flatMap((bin) => bin.traffic.filter((one) => one.link === link))
-      const awaited = ended.filter(isAwaited)
       const isRead = this.readable.has(link)
+      const figures = (some: readonly LinkCall[]) => {
+        const awaited = some.filter(isAwaited)
+        return {
+          perS: isRead ? perS(some.length) : null,
+          failedPerS: perS(some.filter((call) => call.ending === 'cut' || isErrorAnswer(call)).length),
+          givenUpPerS: perS(awaited.filter(({ ending }) => ending === 'given-up').length),
+          medianMs: isRead ? median(awaited.map(({ tookMs }) => tookMs)) : null,
+        }
+      }
+      const nodes = this.services.find(({ name }) => link.endsWith(`->${name}`))?.nodes ?? []
+      const toNode = (node: string) => [node, figures(ended.filter(({ replica }) => replica === node))] as const
       return {
         link,
-        perS: isRead ? perS(ended.length) : null,
-        failedPerS: perS(ended.filter((call) => call.ending === 'cut' || isErrorAnswer(call)).length),
-        givenUpPerS: perS(awaited.filter(({ ending }) => ending === 'given-up').length),
-        medianMs: isRead ? median(awaited.map(({ tookMs }) => tookMs)) : null,
+        ...figures(ended),
+        ...(nodes.length > 1 && { replicas: Object.fromEntries(nodes.map(toNode)) }),
         bytesPerS: perS(traffic.reduce((sum, { sentBytes, receivedBytes }) => sum + sentBytes + receivedBytes, 0)),
       }
     })

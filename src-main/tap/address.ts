@@ -62,10 +62,12 @@ export class Address {
     socket.on('error', () => undefined).resetAndDestroy() // it arrived just before the port closed
   }
 
-  private passOn(socket: Socket, { route, target }: Replica): void {
+  private passOn(socket: Socket, { node, route, target }: Replica): void {
     const { link, speaks } = this.config
     const isOfInterest = link !== null || (speaks !== 'routed' && traitsOf(speaks).callsApplication)
-    const connection = route.accept(socket, target, isOfInterest ? speaks : null, this.recording)
+    const call: Recording['call'] = (one) => this.recording.call({ ...one, replica: node })
+    const recording = link?.endsWith(`->${node}`) ? this.recording : { ...this.recording, call }
+    const connection = route.accept(socket, target, isOfInterest ? speaks : null, recording)
     if (!this.config.followsLeader) return
     this.toLeader.add(connection)
     socket.on('close', () => this.toLeader.delete(connection))

@@ -53,7 +53,9 @@ export function findSection({ sections, original }: Chapter, anchor: string): Se
   if (own || original === null) return own
   const english = splitAtHeadings(original)
   const outline = (all: readonly Section[]): string => all.map(({ depth }) => depth).join()
-  return outline(english) === outline(sections) ? sections[english.findIndex((one) => one.anchor === anchor)] : undefined
+  return outline(english) === outline(sections)
+    ? sections[english.findIndex((one) => one.anchor === anchor)]
+    : undefined
 }
 
 /** the end of a link to a page, such as `../guides/plans.md#load` */

@@ -77,7 +77,8 @@ function cutExcerpt(text: string, terms: readonly string[]): Hit['excerpt'] {
     ({ at: first }) => new Set(found.flatMap(({ term, at }) => (at >= first && at < first + all / 2 ? term : []))).size,
   )
   const best = found[counts.indexOf(Math.max(...counts))]?.at ?? 0
-  const from = best <= before ? 0 : [...text.matchAll(/[\s，。：；]/g)].find(({ index }) => index >= best - before)?.index
+  const from =
+    best <= before ? 0 : [...text.matchAll(/[\s，。：；]/g)].find(({ index }) => index >= best - before)?.index
   const start = from === 0 ? 0 : Math.min(best, (from ?? best) + 1)
   const end = Math.min(text.length, start + all)
 

@@ -4,9 +4,11 @@ import { computed } from 'vue'
 import { t } from '../i18n'
 import { checkup } from '../stores/checkup'
 import { comparison } from '../stores/comparison'
+import { drills } from '../stores/drills'
 import { engine } from '../stores/engine'
 import { live } from '../stores/live'
 import { type MainScreen, navigation, navigationItems } from '../stores/navigation'
+import { presenting } from '../stores/presenting'
 import { trial } from '../stores/trial'
 
 /** the screens on which something is in progress */
@@ -16,19 +18,22 @@ const isActive = computed((): Partial<Record<MainScreen, boolean>> => ({
   live: (live.isRunning && !live.isDrill) || checkup.isMeasuring || comparison.isMeasuring,
 }))
 
+/** A drill needs the width for its map, so the entries show only their icons. */
+const isNarrow = computed(() => drills.isOn && navigation.screen === 'drills')
+
 const items = computed(() =>
   navigationItems.filter(({ screen }) => screen !== 'live' || isActive.value.live || navigation.current === 'live'),
 )
 </script>
 
 <template>
-  <nav class="in-column" :aria-label="t.app.nav.label">
+  <nav class="in-column" :class="{ narrow: isNarrow }" :aria-label="t.app.nav.label">
     <p class="brand in-row gap-2">
       <svg width="20" height="20" viewBox="0 0 20 20" aria-hidden="true">
         <path d="M2 13h5l2-8 2.5 4.5" />
         <path d="M12 12.5 13 15l1.5-5H18" />
       </svg>
-      {{ t.app.name }}
+      <span :class="{ 'visually-hidden': isNarrow }">{{ t.app.name }}</span>
     </p>
     <button
       v-for="item in items"
@@ -38,22 +43,36 @@ const items = computed(() =>
       :class="item.screen"
       :aria-current="navigation.current === item.screen ? 'page' : undefined"
       :aria-keyshortcuts="`Control+${item.key}`"
+      :title="isNarrow ? t.app.nav[item.screen] : undefined"
       @click="navigation.go(item.screen)"
     >
       <svg width="18" height="18" viewBox="0 0 20 20" aria-hidden="true"><path :d="item.icon" /></svg>
-      {{ t.app.nav[item.screen] }}
-      <span v-if="isActive[item.screen]" class="dot to-end" role="img" :aria-label="t.app.nav.running" />
+      <span :class="{ 'visually-hidden': isNarrow }">{{ t.app.nav[item.screen] }}</span>
+      <span v-if="isActive[item.screen] && !isNarrow" class="dot to-end" role="img" :aria-label="t.app.nav.running" />
     </button>
-    <p v-if="engine.status" class="engine soft">{{ t.app.engine[engine.status.state] }}</p>
+    <button v-if="presenting.isOn && !isNarrow" type="button" class="action quiet" @click="presenting.toggle()">
+      {{ t.app.zoom.stopPresenting }}
+    </button>
+    <p v-if="engine.status && !isNarrow" class="engine soft">{{ t.app.engine[engine.status.state] }}</p>
   </nav>
 </template>
 
 <style scoped>
 nav {
   gap: 2px;
+  width: 160px;
   padding: var(--gap-3) var(--gap-2);
   border-right: 1px solid var(--line);
   background: var(--panel);
+}
+
+.narrow {
+  width: 47px;
+  padding-inline: var(--gap-1);
+}
+
+svg {
+  flex: none;
 }
 
 .brand {

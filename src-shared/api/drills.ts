@@ -84,6 +84,10 @@ const masterView = z.object({
 })
 export type MasterView = z.infer<typeof masterView>
 
+/** What a game master reads of a drill before choosing it. */
+const scenario = masterView.omit({ isStarted: true, entries: true }).extend({ brief: drillBrief })
+export type DrillScenario = z.infer<typeof scenario>
+
 export const drillChannels = {
   'drills:list': {
     by: 'files',
@@ -107,6 +111,10 @@ export const drillChannels = {
   /** null = no game day is on */
   'master:view': { by: 'engine', request: z.object({}), response: masterView.nullable() },
   'master:move': { by: 'engine', request: masterMove, response: z.void() },
+  /** the drills that ship, by level. A sealed one stays secret */
+  'master:scenarios': { by: 'files', request: z.object({}), response: z.array(scenario) },
+  /** opens the game master's window on the scenarios, beginning with this drill's */
+  'drill:read': { by: 'shell', request: z.object({ drill: z.string().max(128) }), response: z.void() },
   'master:hide': { by: 'shell', request: z.object({}), response: z.void() },
   /** saves a drill as a sealed file, for somebody else to play; null = the dialog was canceled */
   'drill:seal': {

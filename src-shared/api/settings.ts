@@ -1,6 +1,12 @@
 /** The settings of the window. Environment variables take precedence over those about the engine. */
 import { z } from 'zod'
 
+export const ZOOM_STEPS = [0.5, 0.67, 0.8, 0.9, 1, 1.1, 1.25, 1.5, 1.75, 2, 2.5, 3, 4]
+/** the zoom that grows with the window */
+export const PRESENTING = 'presenting'
+const zoom = z.union([z.literal(ZOOM_STEPS), z.literal(PRESENTING)])
+export type Zoom = z.infer<typeof zoom>
+
 export const settings = z.object({
   theme: z.enum(['system', 'dark', 'light']),
   /** such as `zh`; null = the system's */
@@ -11,6 +17,8 @@ export const settings = z.object({
   toxiproxy: z.string().nullable(),
   /** nodes of a new playground */
   playgroundNodes: z.number().int().min(1).max(9),
+  /** of the main window */
+  zoom,
 })
 export type Settings = z.infer<typeof settings>
 
@@ -20,6 +28,7 @@ export const DEFAULT_SETTINGS: Settings = {
   dataFolder: null,
   toxiproxy: null,
   playgroundNodes: 3,
+  zoom: 1,
 }
 
 /**
@@ -35,7 +44,7 @@ export const settingsChannels = {
   'settings:read': { by: 'shell', request: z.object({}), response: shown },
   'settings:change': {
     by: 'shell',
-    request: settings.pick({ theme: true, language: true, playgroundNodes: true }).partial(),
+    request: settings.pick({ theme: true, language: true, playgroundNodes: true, zoom: true }).partial(),
     response: shown,
   },
   /** starts the app again, in the language of the settings */

@@ -31,6 +31,15 @@ const nodeState = z.enum([
 ])
 const phase = z.enum(['preflight', 'warmup', 'baseline', 'faults', 'recovery', 'cleanup'])
 
+const callFigures = z.object({
+  /** null = single calls are not seen, because the link carries no readable HTTP */
+  perS: z.number().nullable(),
+  /** calls with an error status or cut off by the other side, and waits that the caller gave up */
+  failedPerS: z.number(),
+  givenUpPerS: z.number(),
+  medianMs: z.number().nullable(),
+})
+
 export const liveFrame = z.object({
   v: z.literal(LIVE_VERSION),
   run: z.string(),
@@ -135,14 +144,10 @@ export const liveFrame = z.object({
   ),
   /** each link between services, such as `web->db`, by what ended or passed in the last `RECENT_MS` */
   calls: z.array(
-    z.object({
+    callFigures.extend({
       link: z.string(),
-      /** null = single calls are not seen, because the link carries no readable HTTP */
-      perS: z.number().nullable(),
-      /** calls with an error status or cut off by the other side, and waits that the caller gave up */
-      failedPerS: z.number(),
-      givenUpPerS: z.number(),
-      medianMs: z.number().nullable(),
+      /** the calls to each node of the called service; absent = it has only one */
+      replicas: z.record(z.string(), callFigures).optional(),
       /** in both directions */
       bytesPerS: z.number(),
     }),

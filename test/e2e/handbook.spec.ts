@@ -34,11 +34,11 @@ test('Help shows the handbook, whose search, links and way back work with the ke
   await link.click()
   await expect(reader.locator(`[data-anchor="${anchor}"] > :first-child`)).toBeInViewport()
   await expectToFit(lab, 'handbook-anchor')
-  await page.getByRole('button', { name: 'Back' }).click()
+  await page.getByRole('button', { name: '← Back' }).click()
   await expect(title).toHaveText('Limits')
   await expect(link).toBeInViewport()
   expect(page.url()).toBe('app://lab/index.html')
-  for (const _ of ['search', 'tutorial', 'settings']) await page.getByRole('button', { name: 'Back' }).click()
+  for (const _ of ['search', 'tutorial', 'settings']) await page.getByRole('button', { name: '← Back' }).click()
   await expect(page.getByRole('heading', { name: 'Settings' })).toBeVisible()
 })
 

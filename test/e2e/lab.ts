@@ -3,11 +3,12 @@
  * and its processes.
  */
 import type { ChildProcess } from 'node:child_process'
-import { mkdtemp, readdir, rm } from 'node:fs/promises'
+import { mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { _electron, test as base, expect, type ElectronApplication, type Locator, type Page } from '@playwright/test'
+import type { BrowserWindow } from 'electron'
 import type { ReportModel } from '@shared/run/report'
 import { pidsWithVariable, platform } from '../../src-main/lab/platform'
 import { openStore } from '../../src-main/store/store'
@@ -123,6 +124,18 @@ export function collectComplaints(page: Page, complaints: string[]): void {
 /** Takes a screenshot for a person to look at, if `FAULTLINE_SCREENSHOTS` is set. */
 export async function shoot(what: Page | Locator, name: string): Promise<void> {
   if (isShooting) await what.screenshot({ path: join(SHOTS, `${name}.png`) })
+}
+
+/** Like `shoot`, for the whole window. Playwright's own screenshots are cropped when the page is zoomed. */
+export async function shootWindow({ app, page }: Lab, name: string): Promise<void> {
+  if (!isShooting) return
+  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))))
+  const own = await app.browserWindow(page)
+  const png = await own.evaluate(async ({ webContents }: BrowserWindow) =>
+    (await webContents.capturePage()).toPNG().toString('base64'),
+  )
+  await mkdir(SHOTS, { recursive: true })
+  await writeFile(join(SHOTS, `${name}.png`), png, 'base64')
 }
 
 const isOpen = (page: Page): Promise<void> => expect(page.getByRole('navigation')).toBeVisible()

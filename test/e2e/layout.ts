@@ -84,3 +84,19 @@ export async function expectToFit(lab: Lab, name: string): Promise<void> {
     }
   }
 }
+
+/** Returns the visible texts that are drawn smaller than this, each with its size. It counts the scale of a drawing. */
+export function textsSmallerThan(page: Page, leastPx: number): Promise<string[]> {
+  return page.evaluate((leastPx) => {
+    const found: string[] = []
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
+    while (walker.nextNode()) {
+      const [text, box] = [walker.currentNode.textContent!.trim(), walker.currentNode.parentElement!]
+      if (text === '' || !box.checkVisibility()) continue
+      const { a, b } = (box instanceof SVGGraphicsElement && box.getScreenCTM()) || { a: 1, b: 0 }
+      const px = (Number.parseFloat(getComputedStyle(box).fontSize) * Math.hypot(a, b)).toFixed(1)
+      if (Number(px) < leastPx) found.push(`${text}: ${px} px`)
+    }
+    return found
+  }, leastPx)
+}

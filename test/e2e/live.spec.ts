@@ -1,10 +1,8 @@
 /** Live during faults: everything important is visible at every window size, and nothing moves. */
-import { mkdirSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import type { LiveFrame } from '@shared/run/live'
 import { MAP_NODES_MAX } from '@shared/result/maps/ring-geometry'
 import { expectAccessible } from './axe'
-import { expect, isShooting, type Lab, SHOTS, testInSharedWindow as test } from './lab'
+import { expect, isShooting, type Lab, shootWindow, testInSharedWindow as test } from './lab'
 import { cutOff, resize } from './layout'
 import { outageFrame, sendFrames } from './live-frames'
 
@@ -14,17 +12,6 @@ async function show(lab: Lab, frame: LiveFrame): Promise<void> {
   await sendFrames(lab, frame)
   await expect(page.locator('.strip')).toHaveAttribute('data-state', frame.state)
   await expect(page.locator('[data-node]')).toHaveCount(frame.nodes.length)
-}
-
-/** Like `shoot`, for the whole window. Playwright's own screenshots are cropped when the page is zoomed. */
-async function capture({ app, page }: Lab, name: string): Promise<void> {
-  if (!isShooting) return
-  await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve))))
-  const png = await app.evaluate(async ({ BrowserWindow }) =>
-    (await BrowserWindow.getAllWindows()[0]!.webContents.capturePage()).toPNG().toString('base64'),
-  )
-  mkdirSync(SHOTS, { recursive: true })
-  writeFileSync(join(SHOTS, `${name}.png`), png, 'base64')
 }
 
 const ESSENTIAL = [
@@ -64,7 +51,7 @@ test('nothing that matters is cut off at any window size, with three to nine nod
       if (!isShooting || (nodes !== 5 && nodes !== 9)) continue // one cluster with a map, and one without
       for (const colorScheme of ['light', 'dark'] as const) {
         await page.emulateMedia({ colorScheme })
-        await capture(lab, `${name}-${colorScheme}`)
+        await shootWindow(lab, `${name}-${colorScheme}`)
       }
     }
   }
@@ -86,11 +73,11 @@ test('the events have at least six lines in the smallest window, and ten in a us
   await page.keyboard.press('Control+3')
   await show(lab, { ...outageFrame(5, 0), log })
   await expect.poll(wholeLines).toBeGreaterThanOrEqual(10)
-  await capture(lab, 'live-events')
+  await shootWindow(lab, 'live-events')
   await resize(lab, 1024, 700)
   await expect.poll(wholeLines).toBeGreaterThanOrEqual(6)
   expect(await cutOff(page, ['.log'])).toEqual([])
-  await capture(lab, 'live-events-small')
+  await shootWindow(lab, 'live-events-small')
 })
 
 test('nodes and links of a cluster without a map have their menus in the table', async ({ lab }) => {
@@ -144,7 +131,7 @@ test('starting nodes are not shown as down, and a stopped run announces no furth
     nodes: all('starting'),
   })
   await expect(page.locator('[data-node="n1"]')).toContainText('starting')
-  await capture(lab, 'live-preflight')
+  await shootWindow(lab, 'live-preflight')
 
   const ended = {
     end: 'CANCELED',
@@ -160,5 +147,5 @@ test('starting nodes are not shown as down, and a stopped run announces no furth
   await expect(page.getByRole('button', { name: 'Start playground' })).toBeVisible()
   await resize(lab, 1024, 700)
   expect(await cutOff(page, ['.offer button', '.offer select'])).toEqual([])
-  await capture(lab, 'live-ended')
+  await shootWindow(lab, 'live-ended')
 })

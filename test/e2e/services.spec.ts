@@ -196,7 +196,8 @@ testInChinese('a trainee finds the frozen replica of the shop, and isolating it 
   await expectToFit(lab, 'services-drill')
 
   await page.getByRole('tab', { name: '各节点' }).click()
-  await expect(page.locator('[data-metric="failed-calls"] [data-place="payments"]')).toHaveAttribute('colspan', '2')
+  const replicas = page.locator('[data-metric="calls"] [data-place^="payments"]')
+  await expect(replicas).toHaveCount(2)
   await expectToFit(lab, 'services-drill-nodes')
   await page.getByRole('tab', { name: '调用' }).click()
 
@@ -214,6 +215,8 @@ testInChinese('a trainee finds the frozen replica of the shop, and isolating it 
   await page.getByRole('menuitem', { name: '隔离' }).click()
   await expect(page.locator('[data-row="view"] td').first()).toHaveText(/^100\s?%/)
   await shoot(page, 'services-drill-fixed')
+  await page.getByRole('tab', { name: '各节点' }).click()
+  await expect(replicas).toHaveText(frozen === 'payments1' ? [/^0\/s/, /[1-9]/] : [/[1-9]/, /^0\/s/])
   await page.getByRole('tab', { name: '手册' }).click()
   await expectNothingOfClusters(page.locator('.screen'))
 

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { TEAM, writeResults } from '../unit/drills/results'
 import { expectAccessible } from './axe'
 import { expect, newestResult, saveInto, test, testInChinese } from './lab'
-import { expectToFit } from './layout'
+import { expectToFit, resize, textsSmallerThan } from './layout'
 import { choose, writeSlowDisk } from './training'
 
 process.env['FAULTLINE_TEST_DRILL_HEALTHY_MS'] = '3000'
@@ -60,6 +60,8 @@ test('a trainer hands out a drill from the form, and sees the result that a trai
   await expect(page.locator('.log .time').first()).toHaveText(/^(\d+:\d\d)?$/)
   await button('Declare an incident').click()
   await expectAccessible(page)
+  await resize(lab, 1024, 700)
+  await expect.poll(() => textsSmallerThan(page, 11)).toEqual([])
   await expectToFit(lab, 'drill-nodes')
   await page.getByLabel('What is wrong?').selectOption('slow-disk')
   await button(node).click()

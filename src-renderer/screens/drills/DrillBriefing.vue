@@ -9,7 +9,9 @@ import type { DrillBrief } from '@shared/run/drills/live'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
 import { drills } from '../../stores/drills'
+import { call } from '../../stores/engine'
 import { live } from '../../stores/live'
+import { valueOf } from '../../stores/notice'
 import { helpOfAction } from './actions'
 
 const props = defineProps<{ drill: DrillBrief }>()
@@ -72,6 +74,9 @@ const tools = computed(() => (props.drill.services > 0 ? t.drills.ofServices : t
           {{ t.gameDay.start }}
         </button>
         <p id="game-day" class="soft small">{{ t.gameDay.what(MASTER_KEYS.show.join('+')) }}</p>
+        <button type="button" class="action quiet" @click="call('drill:read', { drill: drill.id }).then(valueOf)">
+          {{ t.gameDay.read }}
+        </button>
       </div>
     </section>
     <div class="columns">

@@ -1,28 +1,25 @@
 <!-- A drill in progress: the cluster and its events as in Live, what the trainee looks at, and the trainee's panel. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
-import { drillWords, texts } from '@shared/languages'
+import { drillWords } from '@shared/languages'
 import { MAP_NODES_MAX } from '@shared/result/maps/ring-geometry'
 import { t } from '../../i18n'
 import type { MenuItem } from '../../parts/MenuBox.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import { drills } from '../../stores/drills'
 import { live } from '../../stores/live'
+import { presenting } from '../../stores/presenting'
 import ClusterMap from '../live/ClusterMap.vue'
 import LiveLog from '../live/LiveLog.vue'
 import LiveStrip from '../live/LiveStrip.vue'
 import NodeTable from '../live/NodeTable.vue'
 import type { MapPlace } from '../live/placeMenu'
 import PreflightSteps from '../live/PreflightSteps.vue'
-import ServiceMap from '../live/ServiceMap.vue'
-import { mapOf, mapPanelPx } from '../live/services'
 import { actionsOn } from './actions'
+import DrillMap from './DrillMap.vue'
 import FinalAnswer from './FinalAnswer.vue'
 import LookPanel from './LookPanel.vue'
 import TraineePanel from './TraineePanel.vue'
-
-/** The graphs and the events need this much height. */
-const BELOW_MAP_PX = 430
 
 /** null = a cluster runs */
 const ofServices = computed(() => (live.frame?.capabilities.includes('services') ? live.frame : null))
@@ -49,31 +46,17 @@ function menuOf(at: MapPlace): MenuItem[] {
 <template>
   <div class="in-column gap-3">
     <LiveStrip v-if="live.frame" :frame="live.frame">
-      <template #end
-        ><button
-          v-if="!isPreparing"
-          type="button"
-          class="action"
-          :disabled="drills.isFinishing"
-          @click="isAsked = true"
-        >
+      <template #end>
+        <button type="button" class="action" :title="t.app.zoom.presentHint" @click="presenting.toggle()">
+          {{ presenting.isOn ? t.app.zoom.stopPresenting : t.app.zoom.present }}
+        </button>
+        <button v-if="!isPreparing" type="button" class="action" :disabled="drills.isFinishing" @click="isAsked = true">
           {{ t.drills.endDrill }}
-        </button></template
-      >
+        </button>
+      </template>
     </LiveStrip>
-    <div
-      class="middle grow"
-      :class="{ 'of-services': ofServices }"
-      :style="ofServices ? { minHeight: `${mapPanelPx(ofServices) + BELOW_MAP_PX}px` } : {}"
-    >
-      <PanelBox
-        v-if="ofServices"
-        :title="texts.liveServices.map"
-        fill
-        :style="{ height: `${mapPanelPx(ofServices)}px` }"
-      >
-        <ServiceMap v-bind="mapOf(ofServices)" :menu-of="menuOf" />
-      </PanelBox>
+    <div class="middle grow" :class="{ 'of-services': ofServices }">
+      <DrillMap v-if="ofServices" :frame="ofServices" :menu-of="menuOf" />
       <PanelBox v-else :title="t.live.map" fill class="map" :class="{ drawn: hasMap }">
         <template v-if="live.frame">
           <ClusterMap v-if="hasMap" :frame="live.frame" :menu-of="menuOf" />
@@ -123,7 +106,20 @@ function menuOf(at: MapPlace): MenuItem[] {
 
 /* A call graph is wide and low, so it is always above the graphs. */
 .middle.of-services {
-  grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 336px;
+  flex: 1 0 auto;
+  grid-template: auto minmax(auto, 1fr) / minmax(0, 1fr) 336px;
+  min-height: 0;
+}
+
+/* The graphs fill the rest of the window, and the events follow below it. */
+.of-services .centre {
+  min-height: 430px;
+  margin-bottom: -108px;
+  contain: size;
+}
+
+.of-services .log {
+  height: 96px;
 }
 
 .of-services > :last-child {

@@ -76,13 +76,19 @@ function openFirstHit(event: KeyboardEvent): void {
     </header>
     <FailureNotice v-if="handbook.failure" :failure="handbook.failure" />
     <div class="columns grow">
-      <div ref="readerBox" class="reader panel" tabindex="0" role="region" :aria-label="t.handbook.name"
-        @scroll="handbook.visit.scrolledPx = reader!.scrollTop">
+      <div
+        ref="readerBox"
+        class="reader panel"
+        tabindex="0"
+        role="region"
+        :aria-label="t.handbook.name"
+        @scroll="handbook.visit.scrolledPx = reader!.scrollTop"
+      >
         <SearchHits v-if="handbook.hits" :hits="handbook.hits" />
         <PageText v-else-if="handbook.chapter" :key="handbook.chapter.name" :chapter="handbook.chapter" />
         <p v-else-if="handbook.chapters.length > 0" class="soft">{{ t.handbook.noPage(handbook.visit.name) }}</p>
       </div>
-      <aside ref="pageList" :aria-label="t.handbook.pages">
+      <aside ref="pageList" class="prose" :aria-label="t.handbook.pages">
         <section v-for="{ name, pages } in folders" :key="name">
           <h2 class="soft small">{{ name }}</h2>
           <button

@@ -84,7 +84,7 @@ section > :deep(h2) {
   line-height: 20px;
 }
 
-:deep(.table :is(th, td)) {
+:deep(.table thead th) {
   white-space: normal;
 }
 

@@ -27,13 +27,26 @@ function draw(token: MarkedToken, page: string): VNodeChild {
     case 'hr':
       return h(token.type)
     case 'list':
-      return h(token.ordered ? 'ol' : 'ul', { class: 'bullets', start: token.start || undefined }, drawTokens(token.items, page))
+      return h(
+        token.ordered ? 'ol' : 'ul',
+        { class: 'bullets', start: token.start || undefined },
+        drawTokens(token.items, page),
+      )
     case 'list_item':
       return h('li', inner(token))
     case 'table': {
       const row = (tag: string, cells: Tokens.TableCell[]): VNodeChild =>
-        h('tr', cells.map((cell) => h(tag, { class: { number: cell.align === 'right' } }, inner(cell))))
-      const parts = [h('thead', [row('th', token.header)]), h('tbody', token.rows.map((cells) => row('td', cells)))]
+        h(
+          'tr',
+          cells.map((cell) => h(tag, { class: { number: cell.align === 'right' } }, inner(cell))),
+        )
+      const parts = [
+        h('thead', [row('th', token.header)]),
+        h(
+          'tbody',
+          token.rows.map((cells) => row('td', cells)),
+        ),
+      ]
       return h('div', { class: 'wide', tabindex: 0 }, h('table', { class: 'table' }, parts))
     }
     case 'code':
@@ -57,12 +70,20 @@ function draw(token: MarkedToken, page: string): VNodeChild {
 
 /** A link to a file of the source code is only text, since an installation may lack that file. */
 function drawLink(address: string, content: VNodeChild[], page: string): VNodeChild {
-  const place = resolveLink(address, page, handbook.chapters.map(({ name }) => name))
+  const place = resolveLink(
+    address,
+    page,
+    handbook.chapters.map(({ name }) => name),
+  )
   if (!place && !address.startsWith('https://')) return content
   function follow(event: Event): void {
     event.preventDefault()
     if (place) handbook.open(place.name, place.anchor)
     else void call('handbook:browse', { page, address }).then(valueOf)
   }
-  return h('a', { href: address, draggable: false, onClick: follow, ...(!place && { class: 'outside', title: address }) }, content)
+  return h(
+    'a',
+    { href: address, draggable: false, onClick: follow, ...(!place && { class: 'outside', title: address }) },
+    content,
+  )
 }

@@ -182,7 +182,7 @@ svg {
 
 .mark {
   fill: var(--text);
-  font-size: 10px;
+  font-size: 11px;
   font-weight: 600;
   text-anchor: middle;
 }

@@ -45,7 +45,7 @@ const LETTERS: Record<State, string> = {
 
 text {
   fill: var(--text);
-  font-size: 10px;
+  font-size: 11px;
   font-weight: 700;
   text-anchor: middle;
 }

@@ -52,7 +52,7 @@ defineProps<{
 <style scoped>
 text {
   fill: var(--text);
-  font-size: 10px;
+  font-size: 11px;
   font-weight: 700;
   text-anchor: middle;
   pointer-events: none;

@@ -167,7 +167,7 @@ polygon {
 }
 
 text {
-  font-size: 10px;
+  font-size: 11px;
   text-anchor: middle;
 }
 

@@ -9,7 +9,7 @@ import { t } from '../../i18n'
 import { master } from '../../stores/master'
 import { faultLabel } from '../live/faults'
 
-const props = defineProps<{ view: MasterView }>()
+const props = defineProps<{ view: Omit<MasterView, 'isStarted' | 'entries'> }>()
 
 const say = t.gameDay.master
 const story = computed(() =>

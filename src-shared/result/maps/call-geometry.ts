@@ -79,14 +79,16 @@ export function placeServices(
         ? USERS_SIZE
         : (sizes?.get(name) ?? boxSize(name, nodesOf(name).length))
   const widths = layers.map((layer) => Math.max(...layer.map((slot) => sizeOf(slot).width)))
-  const gapPx = within(
-    hasLabels ? COLUMN_GAP_PX : BARE_GAP_PX,
-    (size.width - 2 * MARGIN.x - sum(widths)) / (layers.length - 1),
-  )
-  const gapsPx = layers.map((layer) => {
-    const links = sum(layer.map(({ right }) => right.length))
-    return layer === layers.at(-1) ? 0 : Math.max(gapPx, Math.min(COLUMN_GAP_PX.max, links * GAP_PER_LINK_PX))
-  })
+  const freePx = size.width - 2 * MARGIN.x - sum(widths)
+  const range = hasLabels ? COLUMN_GAP_PX : BARE_GAP_PX
+  const neededPx = layers
+    .slice(0, -1)
+    .map((layer) => Math.min(COLUMN_GAP_PX.max, sum(layer.map(({ right }) => right.length)) * GAP_PER_LINK_PX))
+  const widened = (leastPx: number): number[] => neededPx.map((px) => Math.max(leastPx, px))
+  let gapPx = within(range, freePx / neededPx.length)
+  // The gaps with many links take their width from the others.
+  while (gapPx > range.min && sum(widened(gapPx)) > freePx + 0.5) gapPx = Math.max(range.min, gapPx - 1)
+  const gapsPx = widened(gapPx)
   const usedPx = sum(widths) + sum(gapsPx)
   const width = Math.max(size.width, Math.floor(usedPx + 2 * MARGIN.x))
   const columns = widths.map((columnPx, i) => {

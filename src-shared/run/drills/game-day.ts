@@ -21,6 +21,8 @@ export const severity = z.literal(severities)
 
 /** The address of the game master's page ends with this. */
 export const MASTER_PAGE = '#master'
+/** With this parameter, it shows the scenarios, beginning with the drill that the parameter names. */
+export const SCENARIO_PARAMETER = 'scenario'
 /** The keys of the game master's window. They differ, so that a second press can't show it by accident. */
 export const MASTER_KEYS = { show: ['Ctrl', 'Shift', 'G'], hide: ['F9'] } as const
 

@@ -60,6 +60,8 @@ export interface MessageFacts {
  */
 export interface LinkCall extends CallAnswer, Partial<CallFacts> {
   link: string
+  /** the node that it went to; absent = it has the name of the called service, or an earlier version has recorded it */
+  replica?: string
   /** when its first byte arrived from the caller */
   atNs: number
   tookMs: number

@@ -6,6 +6,7 @@ import { mayCall } from '../../../src-main/desktop/access'
 import { locatePage } from '../../../src-main/desktop/pages'
 import { engineRuntime } from '../../../src-main/desktop/runtime'
 import { placeApart, placeWindow, SIZE_DEFAULT } from '../../../src-main/desktop/window-state'
+import { stepZoom, zoomFactor } from '../../../src-main/desktop/zoom'
 
 describe('the custom protocol', () => {
   const root = `${sep}app${sep}renderer`
@@ -30,9 +31,23 @@ describe('the custom protocol', () => {
   })
 })
 
+describe('the zoom', () => {
+  it('for presenting is the largest at which a drill fits, and never shrinks the page', () => {
+    const sizes = [
+      [1920, 1050],
+      [1280, 1400],
+      [1024, 640],
+    ] as const
+    expect(sizes.map(([width, height]) => zoomFactor('presenting', { width, height }))).toEqual([1.5, 1.25, 1])
+  })
+  it('steps from any factor to one that the settings accept', () => {
+    expect([stepZoom.in(1.37), stepZoom.out(1.37), stepZoom.in(1.0999), stepZoom.in(4)]).toEqual([1.5, 1.25, 1.25, 4])
+  })
+})
+
 describe('the game master’s window', () => {
   const channels = (Object.keys(contract) as Channel[]).toSorted()
-  const own = ['master:hide', 'master:move', 'master:view']
+  const own = ['master:hide', 'master:move', 'master:scenarios', 'master:view']
   it('is the only one that may call the master’s channels', () => {
     expect(channels.filter((channel) => !mayCall('main', channel))).toEqual(own)
   })

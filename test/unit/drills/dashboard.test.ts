@@ -60,10 +60,26 @@ it('adds up the calls into a service', () => {
     { link: 'web->db', perS: 10, failedPerS: 1, givenUpPerS: 2, medianMs: 5, bytesPerS: 0 },
     { link: 'jobs->db', perS: 4, failedPerS: 0, givenUpPerS: 0, medianMs: 80, bytesPerS: 0 },
   ]
-  const services = [{ name: 'web' }, { name: 'db' }] as LiveFrame['services']
+  const services = ['web', 'db'].map((name) => ({ name, nodes: [name] })) as LiveFrame['services']
   expect(begun().read({ ...cluster, services, calls, nowMs: 1_000 })!.values).toEqual({
     calls: { db: 14 },
     'failed-calls': { db: 3 },
     'call-time': { db: 80 },
+  })
+})
+
+it('shows each replica with its own calls', () => {
+  const [well, frozen] = [
+    { perS: 8, failedPerS: 0, givenUpPerS: 0, medianMs: 5 },
+    { perS: 2, failedPerS: 0, givenUpPerS: 2, medianMs: 900 },
+  ]
+  const calls = [
+    { link: 'web->db', ...frozen, perS: 10, medianMs: 5, bytesPerS: 9, replicas: { db1: well, db2: frozen } },
+  ]
+  const services = [{ name: 'db', nodes: ['db1', 'db2'] }] as LiveFrame['services']
+  expect(begun().read({ ...cluster, services, calls, nowMs: 1_000 })!.values).toEqual({
+    calls: { db1: 8, db2: 2 },
+    'failed-calls': { db1: 0, db2: 2 },
+    'call-time': { db1: 5, db2: 900 },
   })
 })

@@ -24,7 +24,10 @@ const addressesIn = (chapters: readonly Chapter[], type: 'link' | 'image') =>
     const collect = (token: Token): void => {
       if (token.type === type) found.push({ page: name, address: token.href as string })
     }
-    void marked.walkTokens(sections.flatMap(({ tokens }) => tokens), collect)
+    void marked.walkTokens(
+      sections.flatMap(({ tokens }) => tokens),
+      collect,
+    )
     return found
   })
 
@@ -56,14 +59,20 @@ describe.each(['en', 'zh'] as const)('the pages in %s', (language) => {
 
   it('open their own links to the web in the browser, and no other address', async () => {
     const outside = links.find(({ address }) => address.startsWith('https://'))!
-    for (const one of [outside, { ...outside, address: 'https://example.com' }, links.find(({ address }) => address.endsWith('.md'))!])
+    for (const one of [
+      outside,
+      { ...outside, address: 'https://example.com' },
+      links.find(({ address }) => address.endsWith('.md'))!,
+    ])
       await handlers['handbook:browse'](one)
     expect(browsed).toEqual([outside.address])
   })
 
   it('are found by their titles', () => {
     const search = indexChapters(chapters)
-    expect(chapters.filter(({ name, title }) => !search(title).some((hit) => hit.name === name)).map(({ name }) => name)).toEqual([])
+    expect(
+      chapters.filter(({ name, title }) => !search(title).some((hit) => hit.name === name)).map(({ name }) => name),
+    ).toEqual([])
   })
 })
 
@@ -94,7 +103,11 @@ describe('the search', () => {
 
   it('ranks guides first, and shows the words that it has found', () => {
     const hits = search('retry thre')
-    expect(hits.map(({ name, anchor }) => `${name}#${anchor}`)).toEqual(['howto#waiting', 'keys#waiting', 'measured#waiting'])
+    expect(hits.map(({ name, anchor }) => `${name}#${anchor}`)).toEqual([
+      'howto#waiting',
+      'keys#waiting',
+      'measured#waiting',
+    ])
     expect(marks(hits[0]!)).toEqual(['three', 'retries'])
   })
 

@@ -49,6 +49,17 @@ describe('the layout', () => {
     expect({ width, height }).toEqual(SIZE)
   })
 
+  it('fits into every size that is at least its smallest one, so a drill never has to shrink it', () => {
+    fc.assert(
+      fc.property(graphs, fc.nat(300), (graph, morePx) => {
+        const least = placeServices(graph, { width: 0, height: 0 })
+        const size = { width: least.width + morePx, height: least.height }
+        expect(placeServices(graph, size)).toMatchObject(size)
+      }),
+      { numRuns: 20 },
+    )
+  })
+
   it('untangles services that are described in an awkward order', () => {
     const crossed = graphOf({ web: ['a', 'b', 'c'], a: ['z'], b: ['y'], c: ['x'], x: [], y: [], z: [] })
     expect(crossings(inLayers(crossed).layers)).toBe(0)

@@ -68,6 +68,14 @@ export const app = {
     run: 'Run',
   },
   systems: { faultline: 'Raft lab', etcd: 'etcd', described: 'described system' },
+  zoom: {
+    in: 'Zoom in',
+    out: 'Zoom out',
+    reset: 'Actual size',
+    present: 'Present',
+    presentHint: 'Maximizes the window and enlarges its content, for a shared screen.',
+    stopPresenting: 'Stop presenting',
+  },
   help: {
     keys: 'Keyboard shortcuts',
     close: 'Close',

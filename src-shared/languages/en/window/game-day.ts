@@ -6,6 +6,7 @@ export const gameDay = {
   start: 'Start a game day',
   what: (keys: string) =>
     `A team plays in this window. A game master leads from a second one, which shows the truth (${keys}).`,
+  read: 'Read it as the game master…',
   menu: { show: 'Show the game master’s window', hide: 'Hide the game master’s window' },
 
   team: 'Team',
@@ -43,6 +44,15 @@ export const gameDay = {
     cover: 'For the game master only',
     coverText: 'This window shows what will fail. First move it to a screen that the team can’t see.',
     reveal: 'Show the truth',
+    scenarios: {
+      title: 'Scenarios',
+      loading: 'Reading the drills…',
+      start: (name: string) => `To lead this one, open “${name}” in the team’s window, and start a game day.`,
+      hints: 'Hints',
+      brief: 'The team’s brief',
+      sealed: 'This drill is sealed',
+      sealedText: 'Its truth appears here when you start the game day.',
+    },
     over: 'The game day is over',
     overText: 'Its result is in the team’s window. You can close this one.',
     hide: 'Hide',

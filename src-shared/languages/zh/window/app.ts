@@ -58,6 +58,14 @@ export const app: typeof en.app = {
     run: '运行',
   },
   systems: { faultline: 'Raft 实验室', etcd: 'etcd', described: '自定义系统' },
+  zoom: {
+    in: '放大',
+    out: '缩小',
+    reset: '实际大小',
+    present: '演示模式',
+    presentHint: '最大化窗口并放大内容，便于共享屏幕。',
+    stopPresenting: '退出演示',
+  },
   help: {
     keys: '键盘快捷键',
     close: '关闭',

@@ -5,6 +5,7 @@ export const gameDay: typeof en.gameDay = {
   name: '团队演练',
   start: '开始团队演练',
   what: (keys) => `团队在这个窗口处置故障。主持人在另一个窗口掌控进程，那里能看到真相（${keys}）。`,
+  read: '以主持人身份预览…',
   menu: { show: '显示主持人窗口', hide: '隐藏主持人窗口' },
 
   team: '团队',
@@ -42,6 +43,15 @@ export const gameDay: typeof en.gameDay = {
     cover: '仅供主持人查看',
     coverText: '这个窗口会显示将要发生的故障。请先把它移到团队看不到的屏幕上。',
     reveal: '显示真相',
+    scenarios: {
+      title: '演练剧本',
+      loading: '正在读取演练…',
+      start: (name) => `要主持这一场，请在团队的窗口里打开“${name}”，然后开始团队演练。`,
+      hints: '提示',
+      brief: '团队看到的简介',
+      sealed: '这场演练来自盲演文件',
+      sealedText: '开始团队演练后，真相会显示在这里。',
+    },
     over: '团队演练已结束',
     overText: '结果在团队的窗口里。这个窗口可以关闭了。',
     hide: '隐藏',
