@@ -3,7 +3,7 @@ import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { expectationName, reasonOf } from '@shared/result/outcome'
 import { countedAnswer, isDisturbed, isProof, isUsable } from '@shared/run/evidence'
-import type { RequestImpact } from '@shared/run/figures/impact'
+import { isOutage, type RequestImpact } from '@shared/run/figures/impact'
 import { isWrongAnswer } from '@shared/run/figures/wrong-answer'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import type { StudyRun } from '@shared/run/studies/study'
@@ -39,6 +39,13 @@ export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResul
   allMissed(run, finding).filter(
     (one) => !run.report.expectations.some((other) => isCause(other, one, run) && answerOf(run, other) === false),
   )
+
+/** Whether a missed limit on the share of good requests stands for an outage, although no gap was longer than promised. */
+export function showsOutage({ metric, op, observed }: ExpectationResult, report: Report): boolean {
+  if (metric === 'availability') return typeof observed === 'number' && isOutage(observed)
+  const own = duringFault(report).find(({ name }) => name === op)
+  return metric === 'availability.slices' && isOutage(own?.availability ?? null)
+}
 
 /** What has happened to one request explains nothing about another, and a few wrong answers explain no outage. */
 function isCause(cause: ExpectationResult, { metric, op }: ExpectationResult, { report }: StudyRun): boolean {

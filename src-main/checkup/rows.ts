@@ -11,7 +11,7 @@ import {
   isJudged,
   type TriedRemedy,
 } from '@shared/checkup/checkup'
-import { listedIn, showsOnlyExpected } from '@shared/checkup/harm'
+import { listedIn, shownFinding, showsOnlyExpected } from '@shared/checkup/harm'
 import type { NotExamined, Weakness } from '@shared/checkup/weaknesses'
 import type { StudyRun } from '@shared/run/studies/study'
 import { type FindingKind, isSevere, type RowState } from '@shared/vocabulary/checkup'
@@ -27,6 +27,8 @@ import {
   isFresh,
   isOnlyWarm,
   isUnexercised,
+  missedFor,
+  showsOutage,
   wasNoticed,
 } from './findings'
 import { isWorker } from './paths'
@@ -69,6 +71,7 @@ export function rowOf(
     const notes = [caveatOf(count, attempt) ?? [], isSpared ? message.checkupAgenda.known : []].flat()
     return {
       finding,
+      ...(missedFor(seen[0]!, finding).some((one) => showsOutage(one, seen[0]!.report)) && { is_outage: true }),
       seen: seen.length,
       of,
       confirmed: isConfirmed(count),
@@ -229,7 +232,7 @@ function talliesOf(
     states: countBy(own, ({ state }) => state),
     found: countBy(
       own.filter(({ confirmed }) => confirmed),
-      ({ finding }) => finding!,
+      ({ findings: [worst] }) => shownFinding(worst!),
     ),
     unconfirmed: own.filter(({ finding, confirmed }) => finding !== null && !confirmed).length,
     expected: counted.length - own.length,

@@ -27,6 +27,7 @@ import {
   cellText,
 } from '@shared/result/document'
 import { waterfallsHtml } from '@shared/result/charts/waterfall-drawing'
+import { splitOpening } from '@shared/result/first-screen'
 import { markedMapSvg } from '@shared/result/maps/marked-map'
 import { faultDetailsId } from '@shared/result/sections/faults'
 import { quantities } from '@shared/result/words/numbers'
@@ -69,12 +70,21 @@ class Page {
   }
 
   get markup(): Markup {
-    const { title, facts, parts } = this.document
-    // The timeline has a line for each moment that the other parts link to, so the first part is drawn last.
+    const { opening: top, rest } = splitOpening(this.document)
+    const { title, facts, parts } = rest
+    // The timeline has a line for each moment that the other parts link to, so the first part and its opening are drawn last.
     const [others, first] = [
       parts.slice(1).map((part) => this.part(part)),
       parts.slice(0, 1).map((part) => this.part(part)),
     ]
+    const lead =
+      top.length > 0
+        ? [
+            markup`<section id="opening">
+${this.blocks(top)}
+</section>`,
+          ]
+        : []
     const verdict = this.all.find((block) => block.kind === 'verdict')
     const { opening } = this
     // A page in a frame inherits the policy.
@@ -103,7 +113,7 @@ ${
 <p class="facts">${facts.map((fact) => markup`<span>${this.text(fact)}</span>`)}</p>
 </header>
 <main>
-${[...first, ...others]}
+${[...lead, ...first, ...others]}
 </main>
 </body>
 </html>
@@ -143,8 +153,11 @@ ${this.blocks(blocks)}
   private block(block: Block): Markup {
     switch (block.kind) {
       case 'verdict':
-        return markup`<div class="verdict ${block.tone}"><span class="sign">${block.sign}</span><strong>${block.headline}</strong><span class="end">${block.end}</span></div>
-<p class="sentence">${block.sentence}</p>`
+        return markup`<div class="verdict ${block.tone}"><span class="sign">${block.sign}</span><strong>${block.headline}</strong>${
+          block.lines
+            ? markup`<span class="line">${block.sentence}</span></div>`
+            : markup`<span class="end">${block.end}</span></div>\n<p class="sentence">${block.sentence}</p>`
+        }`
       case 'text':
         return markup`<p class="${block.look ?? 'text'}">${this.text(block.text)}</p>`
       case 'list': {

@@ -60,6 +60,8 @@ h4 { margin: 20px 0 6px; font-size: 13px }
 .verdict strong { font-size: 26px; line-height: 1.2 }
 .verdict .sign { font-size: 24px }
 .verdict .end { margin-left: auto; color: var(--text); font-weight: 400 }
+.verdict .line { flex: 1 1 20em; color: var(--text); font-size: 17px; font-weight: 400 }
+#opening > .verdict { margin-bottom: 16px }
 .verdict.good { background: var(--good-ground) }
 .verdict.weak { background: var(--warning-ground) }
 .verdict.bad { background: var(--bad-ground) }
@@ -242,6 +244,7 @@ const PRINT = `
   tr, svg, pre, .figures, .verdict, dl div { break-inside: avoid }
   .verdict { margin: 12px 0 8px; padding: 8px 14px }
   .verdict strong, .verdict .sign { font-size: 18px }
+  .verdict .line { font-size: 12px }
   .figures div { padding: 6px 12px }
   .figures strong { font-size: 17px }
   .kicker { display: none }

@@ -19,7 +19,7 @@ defineProps<{ block: Block }>()
   <p v-if="block.kind === 'verdict'" class="verdict in-row gap-3">
     <strong class="headline rigid" :class="`tone-${block.tone}`">{{ block.headline }}</strong>
     <span class="sentence grow">{{ block.sentence }}</span>
-    <span class="end soft small">{{ block.end }}</span>
+    <span v-if="block.end" class="end soft small">{{ block.end }}</span>
   </p>
   <p v-else-if="block.kind === 'text'" class="text" :class="block.look"><TextView :text="block.text" /></p>
   <component :is="block.isNumbered ? 'ol' : 'ul'" v-else-if="block.kind === 'list'" class="list bullets">

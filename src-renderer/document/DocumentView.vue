@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed, provide, ref } from 'vue'
 import { type Block, blocksOf, type Details, type Document } from '@shared/result/document'
+import { splitOpening } from '@shared/result/first-screen'
 import { faultDetailsId } from '@shared/result/sections/faults'
 import { t } from '../i18n'
 import { expanded } from '../stores/expanded'
@@ -15,8 +16,9 @@ import TextView from './TextView.vue'
 
 const props = defineProps<{ document: Document }>()
 
+const split = computed(() => splitOpening(props.document))
 const first = computed(() =>
-  props.document.parts.filter(({ question }) => question === null).flatMap(({ sections }) => sections),
+  split.value.rest.parts.filter(({ question }) => question === null).flatMap(({ sections }) => sections),
 )
 const questions = computed(() => props.document.parts.filter(({ question }) => question !== null))
 const sectionIds = computed(() => questions.value.flatMap(({ sections }) => sections.map(({ id }) => id)))
@@ -68,6 +70,7 @@ provide(LINKS, {
         <div class="actions flexible gap-2 rigid to-end"><slot name="actions" /></div>
       </header>
       <slot />
+      <BlockView v-for="(block, i) in split.opening" :key="i" class="opening" :block="block" />
       <BlockView v-for="(block, i) in placed('top')" :key="i" :block="block" />
       <div class="columns flexible gap-6 rigid">
         <div v-for="place in ['left', 'right'] as const" :key="place" class="in-column gap-2 grow" :class="place">
@@ -145,6 +148,10 @@ header p {
   .head .actions {
     grid-area: actions;
   }
+}
+
+p.opening {
+  max-width: none;
 }
 
 .columns {

@@ -25,6 +25,8 @@ export interface CheckupSubject {
 
 export interface Finding {
   finding: FindingKind
+  /** present if it is `degraded`, and nearly all requests of a name failed */
+  is_outage?: true
   /** the runs that showed it, and those that could have */
   seen: number
   of: number

@@ -1,5 +1,5 @@
 /** Orders weaknesses by the harm that they do, and tells those that a team would fix from those that it expects. */
-import { type FindingKind, findingRank, type Harm, HARMS, isSevere, type WeaknessKind } from '../vocabulary/checkup'
+import { findingRank, type Harm, HARMS, isSevere, type WeaknessKind } from '../vocabulary/checkup'
 import type { Checkup } from './checkup'
 import type { Weakness } from './weaknesses'
 
@@ -24,18 +24,23 @@ const WASTEFUL: readonly WeaknessKind[] = [
   'degraded',
 ]
 
-export function harmOf({ kind, finding }: Weakness): Harm {
+export function harmOf(weakness: Weakness): Harm {
+  const [{ kind }, finding] = [weakness, shownFinding(weakness)]
   if (finding === 'lost-writes' || finding === 'done-twice' || finding === 'half-done') return 'data'
   if (finding === 'no-recovery' || CRASHES.includes(kind)) return 'recovery'
   return finding === null || (finding === 'degraded' && WASTEFUL.includes(kind)) ? 'other' : 'failures'
 }
 
-/** Returns the colour of a symptom. An outage is red, although only what `isSevere` fails a check-up. */
-export const findingTone = (finding: FindingKind | null): 'bad' | 'weak' =>
-  findingRank(finding) <= findingRank('outage') ? 'bad' : 'weak'
+/** A weakness, or a finding of a row. */
+type Rated = Pick<Weakness, 'finding' | 'is_outage'>
 
-/** Returns the colour of a weakness in lists, in headlines and on maps. */
-export const weaknessTone = ({ finding }: Pick<Weakness, 'finding'>): 'bad' | 'weak' => findingTone(finding)
+/** Returns the symptom that people read. Ids and `accepted` go by `finding`, which names the promise that was broken. */
+export const shownFinding = <One extends Rated>({ finding, is_outage }: One): One['finding'] | 'outage' =>
+  finding === 'degraded' && is_outage ? 'outage' : finding
+
+/** Returns the colour of a weakness in lists, in headlines and on maps. An outage is red, although it fails no check-up. */
+export const weaknessTone = (weakness: Rated): 'bad' | 'weak' =>
+  findingRank(shownFinding(weakness)) <= findingRank('outage') ? 'bad' : 'weak'
 
 const DOUBTS = [undefined, 'risk', 'by-repeat'] as const
 
@@ -45,7 +50,7 @@ const ranksOf = (one: Weakness): number[] => [
   Number(!one.confirmed),
   HARMS.indexOf(harmOf(one)),
   DOUBTS.indexOf(one.doubt),
-  findingRank(one.finding),
+  findingRank(shownFinding(one)),
 ]
 
 /** Sorts the worst first. Those that are not confirmed follow the others, then the accepted, and then the expected ones. */

@@ -26,6 +26,8 @@ export interface Weakness {
   advice?: Text
   /** its worst symptom; null = no promise was broken, as with a single point of failure */
   finding: FindingKind | null
+  /** present if that symptom is `degraded`, and nearly all requests of a name failed */
+  is_outage?: true
   /** whether a row has confirmed that symptom */
   confirmed: boolean
   /** `risk`: it may be harmless. `by-repeat`: only the user's repeat of a request without a key does it. Absent = neither */

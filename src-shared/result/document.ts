@@ -88,8 +88,19 @@ export interface Details {
   blocks: readonly Block[]
 }
 
+export interface VerdictBlock {
+  kind: 'verdict'
+  tone: Tone
+  sign: string
+  headline: string
+  sentence: string
+  end: string
+  /** the result in one line, in several wordings, the fullest first. With them, it opens as `first-screen.ts` says */
+  lines?: readonly string[]
+}
+
 export type Block =
-  | { kind: 'verdict'; tone: Tone; sign: string; headline: string; sentence: string; end: string }
+  | VerdictBlock
   | { kind: 'text'; text: RichText; look?: 'note' | 'warning' | 'quote' | 'advice' }
   | { kind: 'list'; items: readonly RichText[]; isNumbered?: true }
   /** text to copy; with a title, it is also part of a table in CSV */
@@ -180,7 +191,7 @@ export const facts = (all: readonly Optional<readonly [name: string, value: Rich
   kind: 'facts',
   facts: present(all).map(([name, value]) => ({ name, value })),
 })
-export const verdictBlock = (tone: Tone, headline: string, sentence: string, end = ''): Block => ({
+export const verdictBlock = (tone: Tone, headline: string, sentence: string, end = ''): VerdictBlock => ({
   kind: 'verdict',
   tone,
   sign: toneSigns[tone],

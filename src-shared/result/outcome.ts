@@ -26,7 +26,7 @@ import { type Figure, type Tone, toneSigns } from './document'
 import { countBad, findSlowestMs } from './facts/facts'
 import { isOfEntry } from './facts/faults'
 import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
-import { faultName } from './words/fault-name'
+import { faultInSentence, faultName } from './words/fault-name'
 import { searchFigures } from './sections/call-by-call'
 import {
   conclusiveTimeouts,
@@ -306,16 +306,20 @@ function noImpactNote(report: LoadReport): string {
 
 function recoveryFigure(report: LoadReport): Pick<Figure, 'value' | 'note'> {
   const longest = headlineRecovery(report)
+  const named = (id: string): string => translated(faultInSentence(id, report.faults))
   switch (longest?.kind) {
     case undefined:
       return { value: null, note: say.noFaults }
     case 'not restored':
       return {
         value: atLeastText(longest),
-        note: longest.observedMs === null ? longest.id : say.observedFor(longest.id, duration(longest.observedMs)),
+        note:
+          longest.observedMs === null
+            ? say.after(named(longest.id))
+            : say.observedFor(named(longest.id), duration(longest.observedMs)),
       }
     case 'restored': {
-      const from = isFromEnd(longest.id, report) ? say.fromEnd(longest.id) : say.fromEffect(longest.id)
+      const from = (isFromEnd(longest.id, report) ? say.fromEnd : say.fromEffect)(named(longest.id))
       const strays = report.faults.find(({ id }) => id === longest.id)!.stray_failures
       return { value: longest.ms, note: strays ? texts.grammar.separate([from, say.strays(strays.requests)]) : from }
     }

@@ -2,7 +2,7 @@
  * What a result could not judge, although a failure may be hidden there. A good verdict says nothing about such a blind
  * spot. So runs, repeats, gates and check-ups name it before their good news, and never say that nothing needs fixing.
  *
- * To add a kind, list it here, give it its advice in `languages/en/blind-spots.ts`, and find it in
+ * To add a kind, list it here, give it its subject and its advice in `languages/en/blind-spots.ts`, and find it in
  * `src-main/judge/blind-spots`.
  */
 import { message } from '../languages/message'
@@ -41,6 +41,12 @@ export const blindSpotNotices = ({ blind_spots: spots = [] }: WithBlindSpots): M
     ? []
     : [message.blindSpots.notJudged(message.grammar.sentences(spots.map(({ sentence }) => sentence)))]
 
+/** Names the gravest blind spot in a few words, for the line that opens a result; empty = it has none. */
+export const blindSpotsInShort = ({ blind_spots: spots = [] }: WithBlindSpots): Message[] =>
+  spots
+    .slice(0, 1)
+    .map((gravest) => message.blindSpots.inShort(message.blindSpots.subjects[kindOf(gravest)], spots.length - 1))
+
 /** Returns the sentences of a result with its blind spots, which come before good news and after bad news. */
 export function tellWithBlindSpots(result: WithBlindSpots, news: readonly Text[], isGood: boolean): Message {
   const told = blindSpotNotices(result)
@@ -53,5 +59,7 @@ export const toneWithBlindSpots = <Tone>(result: WithBlindSpots, tone: Tone): To
 
 /** Returns how to remove the gravest blind spot; null = the result has none. */
 export const blindSpotAdvice = ({ blind_spots: [gravest] = [] }: WithBlindSpots): Message | null =>
-  // Another version may have stored the result.
-  gravest ? message.blindSpots.next[BLIND_SPOT_KINDS.includes(gravest.kind) ? gravest.kind : 'other'] : null
+  gravest ? message.blindSpots.next[kindOf(gravest)] : null
+
+/** Another version may have stored the result. */
+const kindOf = ({ kind }: BlindSpot): BlindSpotKind | 'other' => (BLIND_SPOT_KINDS.includes(kind) ? kind : 'other')

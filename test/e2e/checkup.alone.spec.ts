@@ -58,7 +58,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   const crowding = page.locator('[id^="weakness-"]', { hasText: 'crowds-out:payments' })
   await expect(crowding).toContainText('not confirmed', { timeout: RUNS_MS })
   await expect(crowding).not.toContainText('not confirmed', { timeout: RUNS_MS })
-  await expect(page.locator('.verdict')).toContainText(/\d WEAKNESSES.*not complete/)
+  await expect(page.locator('article')).toContainText(/\d WEAKNESSES.*not complete/s)
   await shoot(page, 'checkup-in-progress')
   // The long outage remains.
   await page.getByRole('button', { name: 'Stop', exact: true }).click()

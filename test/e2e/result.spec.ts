@@ -214,7 +214,7 @@ test('an old run keeps its reported verdict, and shows what today’s rules make
   record(data, model, readFileSync('resources/plans/quick.yaml', 'utf8'))
   await open(page)
   await expect(page.getByText(/^Judged again by today’s rules: .* \(was HELD\)/)).toBeVisible()
-  await expect(page.locator('.verdict')).toContainText('4 of 4 expectations met')
+  await expect(page.locator('p.opening').last()).toContainText('4 of 4 expectations met')
   await shoot(page, 'judged-again')
 })
 

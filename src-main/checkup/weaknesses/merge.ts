@@ -181,12 +181,14 @@ export function merged(id: string, causes: ReadonlyMap<string, readonly Part[]>)
     .filter((part) => part.weight > -Infinity && !part.weakness.is_expected && isOwn(part))
     .flatMap(({ weakness }) => weakness.retest ?? [])
     .filter(({ kind }, at, each) => kind !== quoted.retest?.kind && each.findIndex((one) => one.kind === kind) === at)
-  const { other_ids: _others, ...rest } = quoted
+  const { other_ids: _others, is_outage: _isOutage, ...rest } = quoted
   const worse = all.filter((one) => one.kind !== quoted.kind && byRank(one, quoted) < 0).slice(0, 1)
   const { sentences } = message.grammar
   const advice = [quoted, ...worse].flatMap((one) => one.advice ?? [])
   return {
     ...{ ...rest, finding, confirmed, requests: distinct(equal.flatMap(({ requests }) => requests)) },
+    ...(finding === 'degraded' &&
+      all.some((one) => one.is_outage && one.confirmed === confirmed) && { is_outage: true }),
     ...(worse.length > 0 && { sentence: sentences([quoted, ...worse].map(({ sentence }) => sentence)) }),
     ...(advice.length > 1 && { advice: sentences(advice) }),
     shown_by: [...new Map(shown.map((one) => [`${one.row} ${one.finding}`, one])).values()],

@@ -12,7 +12,7 @@ import type { ExpectationResult, Report } from '@shared/run/report'
 import type { Basis, Blame, Experiment } from '../experiments/experiment'
 import { timeoutMsOn } from '../experiments/measured'
 import { checkOf, findingOf } from '../experiments/metrics'
-import { type Count, countsOf, isConfirmed, isFresh, isOnRecord, missedFor } from '../findings'
+import { type Count, countsOf, isConfirmed, isFresh, isOnRecord, missedFor, showsOutage } from '../findings'
 import { caveatOf, type ExperimentRuns } from '../rows'
 import { brokenBy, calleesOf, distinct, only } from './broken'
 import type { Case, Explanation, Symptom } from './cause'
@@ -115,6 +115,7 @@ function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt,
   const affected = found.victims?.length ? found.victims : affectedRequests(symptoms, report)
   const shown = {
     ...{ finding: worst.finding, confirmed: !isOnlyWarm && isConfirmed(worst) },
+    ...(worst.finding === 'degraded' && own.some((it) => showsOutage(it, report)) && { is_outage: true as const }),
     shown_by: countsIn(symptoms).map(({ finding }) => ({ row: attempt.id, finding })),
   }
   if (known) return { weakness: { ...known, ...shown, requests: [] }, weight: -Infinity }

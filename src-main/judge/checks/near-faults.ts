@@ -1,6 +1,7 @@
 /** Relates the violations of a declared check to the faults of the run. Nearness is all that is seen, not the cause. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { faultInSentence } from '@shared/result/words/fault-name'
 import type { CheckViolation, DeclaredResult, NearFault } from '@shared/run/figures/declared-checks'
 import type { Injection } from '../faults'
 import { roundToUs } from '../intervals'
@@ -45,7 +46,7 @@ export function placed(
   const placeOf = ({ faults, when, first_ms, last_ms }: (typeof around)[number]): Message => {
     const span = spans.find(({ id }) => id === faults[0])
     if (!span) return say.withoutFault
-    const named = message.grammar.and(faults)
+    const named = message.grammar.and(faults.map((id) => faultInSentence(id, spans)))
     if (when === 'during') return say.during(named)
     return when === 'before' ? say.before(named, span.fromMs - first_ms) : say.after(named, last_ms - span.toMs)
   }

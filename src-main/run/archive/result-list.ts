@@ -2,6 +2,7 @@
 import { grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import type { Document, Tone } from '@shared/result/document'
+import { chooseLine } from '@shared/result/first-screen'
 import type { ListEntry } from '@shared/result/runs'
 import { describeCheckup } from '@shared/checkup/document/checkup'
 import { describeComparison } from '@shared/result/studies/comparison'
@@ -105,7 +106,7 @@ export class ResultList {
 function answerIn({ parts }: Document): Digest['answer'] {
   const blocks = parts.flatMap(({ sections }) => sections).flatMap((section) => section.blocks)
   const verdict = blocks.find((block) => block.kind === 'verdict')
-  return verdict ? { tone: verdict.tone, headline: verdict.headline, sentence: verdict.sentence } : null
+  return verdict ? { tone: verdict.tone, headline: verdict.headline, sentence: chooseLine(verdict) } : null
 }
 
 const withNamedRuns = (entry: RunSummary): ListEntry =>

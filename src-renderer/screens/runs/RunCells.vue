@@ -17,6 +17,7 @@ const props = defineProps<{
 const entry = computed(() => props.row.entry)
 const name = computed(() => entry.value.name ?? entry.value.title)
 const subtitle = computed(() => subtitleOf(entry.value, props.row.count))
+const line = computed(() => entry.value.study?.answer?.sentence)
 const hasLabels = computed(() => entry.value.note !== '' || entry.value.tags.length > 0)
 /** A name without a second line can take two. Otherwise its middle gives way, because a variant stands at its end. */
 const pieces = computed(() => (subtitle.value || hasLabels.value ? name.value.split(/(?= \([^()]{1,30}\)$)/) : null))
@@ -51,7 +52,7 @@ const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '
         :aria-expanded="row.isOpen"
         @click.stop="runs.unfold(row.key, !row.isOpen)"
       />
-      <div class="grow">
+      <div class="grow" :class="{ 'above-line in-row gap-2': line }">
         <button
           type="button"
           class="open flexible"
@@ -73,13 +74,11 @@ const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '
     </div>
   </td>
   <td class="answer" :colspan="entry.study ? figures.length + 1 : undefined">
-    <div class="in-row" :class="entry.study ? 'gap-2' : 'wrap'">
+    <div class="in-row" :class="[entry.study ? 'gap-2' : 'wrap', { 'above-line': line }]">
       <VerdictBadge v-if="entry.end !== 'RUNNING' || entry.verdict" :run="entry" />
       <span v-if="end" class="end soft rigid">{{ end }}</span>
     </div>
-    <p v-if="entry.study?.answer" class="soft small cut-off" :title="entry.study.answer.sentence">
-      {{ entry.study.answer.sentence }}
-    </p>
+    <p v-if="line" class="line soft small cut-off" :title="line">{{ line }}</p>
   </td>
   <td v-for="id in entry.study ? [] : figures" :key="id" class="number">
     {{ withUnitsJoined(runText(id, entry)) }}
@@ -140,6 +139,23 @@ const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '
   padding: 3px 8px;
   background: var(--raised);
   box-shadow: 0 0 0 1px var(--line);
+}
+
+/* The answer of a study runs below its name and its badge, from the name to the last column. */
+.line {
+  position: absolute;
+  inset: auto 116px 3px 58px;
+  line-height: 18px;
+  font-variant-numeric: normal;
+}
+
+.above-line {
+  margin-bottom: 18px;
+}
+
+.above-line .below {
+  flex: 1 1 0;
+  min-width: 0;
 }
 
 .end {

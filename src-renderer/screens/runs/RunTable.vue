@@ -260,6 +260,7 @@ th[aria-sort] {
 }
 
 .row {
+  position: relative;
   height: 46px;
   outline-offset: -2px;
   cursor: pointer;

@@ -13,6 +13,7 @@ import {
   signed,
   table,
   type Tone,
+  type VerdictBlock,
   verdictBlock,
   warning,
 } from '../../result/document'
@@ -23,6 +24,7 @@ import { weaknessesOf } from '../harm'
 import type { EarlierWeakness } from '../history/history'
 import { askedIn, isRecheck, metIn } from '../history/recheck'
 import { weaknessSectionId } from './entries'
+import { mapOf } from './map'
 
 const say = texts.recheck
 
@@ -42,12 +44,13 @@ export function withEarlier(document: Document, checkup: Checkup): Document {
   return { ...document, parts: [{ ...first!, sections }, ...rest] }
 }
 
-/** Returns the headline of a recheck, and a row for each answer. */
+/** Returns the headline of a recheck, its map, and a row for each answer. */
 export function answersOf(checkup: Checkup): Section {
   const { earlier = [], new_weaknesses: added = [], invalid = [] } = checkup
   const alsoGone = earlier.filter(({ answer, is_asked }) => answer === 'gone' && !is_asked)
+  const answered = [...askedIn(checkup), ...alsoGone]
   const rows = [
-    ...[...askedIn(checkup), ...alsoGone].map(({ answer, title, sentence }): Cell[] => [
+    ...answered.map(({ answer, title, sentence }): Cell[] => [
       signed(TONES[answer], answer === 'unknown' && checkup.end === 'CANCELED' ? say.notYet : say.answers[answer]),
       translated(title),
       translated(sentence),
@@ -58,8 +61,15 @@ export function answersOf(checkup: Checkup): Section {
       translated(sentence),
     ]),
   ]
+  const present = (id: string) => checkup.weaknesses?.find((one) => one.id === id) ?? null
+  const marked = [
+    ...answered.map(({ id, answer }) => (answer === 'still-there' ? present(id) : null)),
+    ...metIn(checkup),
+  ]
+  const verdict = verdictOfRecheck(checkup)
   const blocks = [
-    verdictOfRecheck(checkup),
+    { ...verdict, lines: [verdict.sentence] },
+    mapOf(checkup, marked, texts.checkupReport.map.rows),
     ...invalid.map((why) => warning(translated(why))),
     { ...table('answers', Object.values(say.columns), rows), isMain: true as const },
     closingOf(checkup),
@@ -67,7 +77,7 @@ export function answersOf(checkup: Checkup): Section {
   return section('verdict', texts.checkupReport.summary.title, blocks, { isBelow: true })
 }
 
-function verdictOfRecheck(checkup: Checkup): Block {
+function verdictOfRecheck(checkup: Checkup): VerdictBlock {
   const asked = askedIn(checkup)
   const isSingle = asked.length === 1 && metIn(checkup).length === 0
   const sentence = isSingle ? say.single(translated(asked[0]!.title)) : translated(checkup.summary)

@@ -2,7 +2,7 @@
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import { type Checkup, type CheckupRow, hasNoLoad } from '../checkup'
-import { isExpected, listedIn, weaknessesOf } from '../harm'
+import { isExpected, listedIn, shownFinding, weaknessesOf, weaknessTone } from '../harm'
 import type { LoggedError, Weakness } from '../weaknesses'
 import {
   type Block,
@@ -18,7 +18,6 @@ import {
   table,
 } from '../../result/document'
 import { shellWord } from '../../result/words/shell'
-import { isSevere } from '../../vocabulary/checkup'
 import { checkupCommand, filesOfRow, preventedBy } from './rows'
 
 const { page } = texts.checkups
@@ -69,14 +68,16 @@ export function loggedText({ service, error, place, code: line }: LoggedError): 
 /** Returns the worst symptom of a weakness, and says if it is accepted or not confirmed. */
 export function symptomOf(weakness: Weakness): Inline {
   const usual = weakness.kind === 'single-point' ? page.states['single-point'] : say.weakness.withoutSymptom
-  return rated(weakness.finding === null ? usual : page.findings[weakness.finding], weakness)
+  const finding = shownFinding(weakness)
+  return rated(finding === null ? usual : page.findings[finding], weakness)
 }
 
 /** Gives a word about a weakness the tone of its symptom. */
-export function rated(name: string, { finding, confirmed, accepted }: Weakness): Inline {
+export function rated(name: string, weakness: Weakness): Inline {
+  const { confirmed, accepted } = weakness
   if (accepted !== undefined) return { kind: 'note', text: grammar.noted(name, say.weakness.isAccepted) }
   if (!confirmed) return signed('open', grammar.noted(name, say.weakness.unconfirmed))
-  return signed(finding !== null && isSevere(finding) ? 'bad' : 'weak', name)
+  return signed(weaknessTone(weakness), name)
 }
 
 /** Lists the expected weaknesses in short. They have ids, so that a description can accept them. */

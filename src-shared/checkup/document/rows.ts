@@ -2,7 +2,7 @@
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import { type CheckupRow, type CheckupSubject, type Finding, hasNoLoad, type TriedRemedy } from '../checkup'
-import { showsOnlyExpected } from '../harm'
+import { shownFinding, showsOnlyExpected, weaknessTone } from '../harm'
 import type { Weakness } from '../weaknesses'
 import {
   type Block,
@@ -17,7 +17,7 @@ import {
   type Tone,
 } from '../../result/document'
 import { shellWord } from '../../result/words/shell'
-import { isSevere, type RowState } from '../../vocabulary/checkup'
+import type { RowState } from '../../vocabulary/checkup'
 
 const say = texts.checkups.page
 
@@ -31,8 +31,9 @@ export const checkupCommand = ({ system, set }: CheckupSubject, experiment: stri
     .join(' ')
 
 /** Returns the result of an experiment in a word or two. */
-export function resultOf({ state, finding, fault }: Pick<CheckupRow, 'state' | 'finding' | 'fault'>): Inline {
-  if (state === 'found') return signed(isSevere(finding!) ? 'bad' : 'weak', say.findings[finding!])
+export function resultOf(row: Pick<CheckupRow, 'state' | 'finding' | 'fault'> & { findings?: Finding[] }): Inline {
+  const { state, fault, findings: [worst = row] = [] } = row
+  if (state === 'found') return signed(weaknessTone(worst), say.findings[shownFinding(worst)!])
   const text = state === 'survived' && fault === null ? say.works : say.states[state]
   const tone = TONES[state]
   return tone === undefined ? { kind: 'note', text } : signed(tone, text)
@@ -71,13 +72,14 @@ export function tableOf(rows: readonly CheckupRow[], weaknesses?: readonly Weakn
 
 /** @param hasRuns the reader can open the runs */
 export function detailsOf(row: CheckupRow, hasRuns: boolean): Section {
-  const findings = row.findings.flatMap(({ finding, sentence, confirmed, seen, of, run, remedies }) => {
+  const findings = row.findings.flatMap((found) => {
+    const { sentence, confirmed, seen, of, run, remedies } = found
     const items = [
       ...(hasNoLoad(row) ? [] : [(confirmed ? say.confirmed : say.unconfirmed)(seen, of)]),
       ...(hasRuns ? [[say.run, { kind: 'run', id: run }] as const] : []),
       ...remedies.map(remedyText),
     ]
-    const what = paragraph([strong(say.findings[finding]), ' · ', translated(sentence)])
+    const what = paragraph([strong(say.findings[shownFinding(found)]), ' · ', translated(sentence)])
     return items.length > 0 ? [what, list(items)] : [what]
   })
   const title = grammar.labelled(say.plan, filesOfRow(row).plan)

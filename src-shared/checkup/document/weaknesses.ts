@@ -2,15 +2,26 @@
 import { grammar, texts } from '../../languages'
 import { message } from '../../languages/message'
 import { translated } from '../../languages/translated'
-import { blindSpotAdvice, tellWithBlindSpots } from '../../run/blind-spots'
-import { type Checkup, hasNoLoad, isWeakness } from '../checkup'
-import { harmOf, isExpected, listedIn, weaknessesOf } from '../harm'
+import { blindSpotAdvice, blindSpotsInShort, tellWithBlindSpots } from '../../run/blind-spots'
+import { type Checkup, hasNoLoad, isJudged, isWeakness } from '../checkup'
+import { harmOf, isExpected, listedIn, weaknessesOf, weaknessTone } from '../harm'
 import type { Weakness } from '../weaknesses'
-import { advice, type Block, note, present, table, verdictBlock, warning } from '../../result/document'
+import {
+  advice,
+  type Block,
+  note,
+  present,
+  table,
+  type Tone,
+  type VerdictBlock,
+  verdictBlock,
+  warning,
+} from '../../result/document'
+import { afterCaveats } from '../../result/opening/lines'
 import { loweredLoad } from '../../result/words/warm-up'
-import { isSevere } from '../../vocabulary/checkup'
 import { idleEntries } from './accepting'
 import { rated, shownBy } from './entries'
+import { mapOf } from './map'
 
 const { page } = texts.checkups
 const say = texts.checkupReport
@@ -19,8 +30,8 @@ const say = texts.checkupReport
  * Counts the confirmed weaknesses that are neither accepted nor expected, names the worst, and counts what was not examined.
  * @param isBrief the list follows with the evidence of the worst
  */
-export function verdictOf(checkup: Checkup, { isBrief = false } = {}): Block {
-  const { answer, end, summary, warm_up } = checkup
+export function verdictOf(checkup: Checkup, { isBrief = false } = {}): VerdictBlock {
+  const { end, summary, warm_up } = checkup
   const all = listedIn(checkup)
   const open = all.filter(({ accepted }) => accepted === undefined)
   const confirmed = open.filter((one) => one.confirmed)
@@ -38,16 +49,50 @@ export function verdictOf(checkup: Checkup, { isBrief = false } = {}): Block {
     ...(all.length > 0 ? [] : [summary, ...loweredLoad(warm_up)].map((text) => translated(text))),
     ...gapsIn(checkup, worst ? (checkup.blind_spots?.length ?? 0) : 0),
   ])
-  if (worst) return verdictBlock(answer === 'failed' ? 'bad' : 'weak', say.summary.headline(confirmed.length), sentence)
-  if (answer === 'failed')
-    return verdictBlock('bad', failing.length > 0 ? say.summary.onlyStrict : page.headlines.failed, sentence)
-  if (answer === 'open')
-    return verdictBlock('open', end === 'COMPLETED' ? page.headlines.open : page.incomplete, sentence)
-  if (!checkup.weaknesses && checkup.rows.some(isWeakness)) return verdictBlock('weak', page.headlines.passed, sentence)
-  if (unconfirmed > 0) return verdictBlock('weak', say.summary.unconfirmedOnly, sentence)
-  if (checkup.left_out) return verdictBlock('open', say.summary.soFar, sentence)
-  if (checkup.blind_spots) return verdictBlock('weak', say.summary.partlyJudged, sentence)
-  return verdictBlock('good', accepted > 0 ? say.summary.onlyAccepted : page.noFindings, sentence)
+  const named = worst ?? failing[0]
+  const news = named ? withWorst(named, confirmed.length, checkup) : withoutWorst(checkup, unconfirmed, accepted)
+  const caveats = named ? [] : blindSpotsInShort(checkup)
+  const [tone, headline] = badgeOf(checkup, confirmed, unconfirmed, accepted)
+  return { ...verdictBlock(tone, headline, sentence), lines: afterCaveats(caveats, news).map(translated) }
+}
+
+function badgeOf(checkup: Checkup, confirmed: Weakness[], unconfirmed: number, accepted: number): [Tone, string] {
+  const { answer, end } = checkup
+  const isBad = answer === 'failed' || confirmed.some((one) => weaknessTone(one) === 'bad')
+  if (confirmed.length > 0) return [isBad ? 'bad' : 'weak', say.summary.headline(confirmed.length)]
+  if (isBad) return ['bad', expectedFailures(checkup).length > 0 ? say.summary.onlyStrict : page.headlines.failed]
+  if (answer === 'open') return ['open', end === 'COMPLETED' ? page.headlines.open : page.incomplete]
+  if (!checkup.weaknesses && checkup.rows.some(isWeakness)) return ['weak', page.headlines.passed]
+  if (unconfirmed > 0) return ['weak', say.summary.unconfirmedOnly]
+  if (checkup.left_out) return ['open', say.summary.soFar]
+  if (checkup.blind_spots) return ['weak', say.summary.partlyJudged]
+  return ['good', accepted > 0 ? say.summary.onlyAccepted : page.noFindings]
+}
+
+/** Returns the wordings of the line that names the worst of `count` weaknesses. */
+function withWorst({ title }: Weakness, count: number, { end }: Checkup): string[] {
+  const named = [count, 1].map((of) => say.summary.worst(translated(title), of))
+  return [
+    ...(end === 'COMPLETED' ? [] : named.map((one) => grammar.sentences([one, say.summary.incomplete]))),
+    ...named,
+  ]
+}
+
+/** Returns the wordings of the line of a check-up that has no weakness to name. What it left out comes first. */
+function withoutWorst(checkup: Checkup, unconfirmed: number, accepted: number): string[] {
+  const { summary, rows, weaknesses } = checkup
+  const judged = rows.filter(isJudged).length
+  const brief =
+    unconfirmed > 0
+      ? say.summary.noneConfirmed(unconfirmed)
+      : accepted > 0
+        ? say.summary.accepted(accepted)
+        : say.summary.judged(judged, rows.length)
+  const news = weaknesses?.length ? [brief] : [translated(summary), brief]
+  const gaps = gapsIn(checkup, 0)
+  const shortGaps = gaps.map(() => say.summary.someGaps)
+  const wordings = news.flatMap((one) => [gaps, shortGaps].map((first) => grammar.sentences([...first, one])))
+  return checkup.blind_spots ? news : wordings
 }
 
 /** Returns the expected weaknesses that fail a strict check-up. */
@@ -100,7 +145,7 @@ export function overviewOf(checkup: Checkup): Block[] {
     .slice(0, LISTED_MAX)
     .map((one, i) => [String(i + 1), rated(say.harms[harmOf(one)], one), translated(one.title)])
   return present<Block>([
-    mapOf(checkup),
+    mapOf(checkup, all, say.map.marks),
     next !== '' && advice(next),
     ...(hasNews ? blindSpotsIn(checkup) : []).map(warning),
     ...idleEntries(checkup).map(warning),
@@ -115,19 +160,6 @@ export const warningsOf = (checkup: Checkup): string[] => [
   ...(checkup.invalid ?? []).map((why) => translated(why)),
   ...idleEntries(checkup),
 ]
-
-/** Marks the confirmed weaknesses whose place is known. */
-function mapOf(checkup: Checkup): Block | null {
-  const { graph } = checkup
-  if (graph === undefined || graph.services.length < 2) return null
-  const serviceOf = (name?: string) =>
-    graph.services.find((one) => one.name === name || one.nodes.includes(name!))?.name
-  const marks = listedIn(checkup).flatMap(({ link, service, finding, confirmed }, i) => {
-    const place = link ?? serviceOf(service)
-    return place && confirmed ? { place, number: i + 1, isSevere: finding !== null && isSevere(finding) } : []
-  })
-  return { kind: 'map', map: { graph, marks, users: texts.liveServices.users, caption: say.map(marks.length > 0) } }
-}
 
 /** Returns '' if there is nothing to say, as before the end of a check-up without a weakness. */
 export function adviceFor(checkup: Checkup): string {

@@ -10,6 +10,23 @@ const declareContent =
 
 export const blindSpots = {
   notJudged: (sentences: string) => `Not everything was judged. ${sentences}`,
+  inShort: (subject: string, more: number) => `Not judged: ${subject}${more > 0 ? `, and ${more} more` : ''}.`,
+  subjects: {
+    'failed-checks': 'a failed check',
+    'open-questions': 'open questions',
+    'stopped-calls': 'calls to outside hosts',
+    'undelivered-writes': 'the effects of writes',
+    'unjudged-content': 'the content of answers',
+    'unchecked-writes': 'the effects of writes',
+    'unsent-requests': 'unsent requests',
+    'unread-links': 'unreadable links',
+    'changed-answers': 'changed answers',
+    'unseen-effects': 'some of the data',
+    'inconclusive-search': 'single calls',
+    'unmeasured-timeouts': 'some timeouts',
+    'withheld-requests': 'unsent requests',
+    other: 'a part of the result',
+  } satisfies Record<BlindSpotKind | 'other', string>,
   more: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} listed under “Not examined”.`,
   failedChecks: (checks: readonly string[]) =>
     `${listed(checks)} failed, but the verdict ignores a check that the plan doesn’t expect.`,

@@ -59,7 +59,7 @@ export const checkupFacts = {
   waited: (caller: string, call: string, timeoutMs: number, attempts: number) =>
     `${caller} waits ${duration(timeoutMs)} for ${call}${attempts > 1 ? `, in each of ${attempts} attempts` : ''}.`,
   promised: (key: string, ms: number, isStated: boolean) =>
-    `promises.${key} ${isStated ? 'allows' : 'defaults to'} ${duration(ms)}.`,
+    `${isStated ? 'The description allows' : 'By default, users may wait'} ${duration(ms)} for ${key === 'waits' ? 'an error' : 'an answer'}.`,
   fallbackOf: (call: string) => `It is the fallback for ${call}.`,
   sent: (caller: string, call: string, attempts: number) => `${caller} sent ${call} ${plural(attempts, 'time')}`,
   retriedEarly: (caller: string, call: string, retries: number, pauseMs: number, askedMs: number) =>
@@ -75,6 +75,6 @@ export const checkupFacts = {
   leaveTime:
     'Give the call a timeout of its own, which leaves its fallback time to finish before the outer caller gives up.',
   ifIntended: (request: string, service: string) =>
-    `If ${request} can’t work without ${service}, list that under promises.needs.`,
+    `If ${request} can’t work without ${service}, declare that need in the description.`,
   underLoad: (command: string) => `Few users may notice it, and no load has shown it yet. To try that, run: ${command}`,
 }

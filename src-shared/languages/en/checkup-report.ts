@@ -52,6 +52,8 @@ export const checkupReport = {
     strict: (count: number, title: string) =>
       `With --strict, it fails on ${plural(count, 'expected weakness', 'expected weaknesses')} that the description doesn’t accept${count > 1 ? ', such as' : ':'} “${title}”.`,
     gaps: (counts: string[]) => `Not fully examined: ${listed(counts)}.`,
+    someGaps: 'Not everything was examined.',
+    judged: (judged: number, all: number) => `${judged} of ${plural(all, 'experiment')} had a result.`,
     gap: {
       experiments: (count: number) => plural(count, 'experiment'),
       links: (count: number) => plural(count, 'link'),
@@ -82,14 +84,17 @@ export const checkupReport = {
     show: (id: string) => `In the terminal: faultline show ${id}`,
   },
 
-  map: (hasMarks: boolean) =>
-    `The services, and who calls whom.${hasMarks ? ' A number marks the place of a weakness; red ones are severe.' : ''}`,
+  map: {
+    services: 'The services, and who calls whom.',
+    marks: 'A number marks the place of a weakness; red means an outage or worse.',
+    rows: 'A number is the row of a weakness that is there now; red means an outage or worse.',
+  },
 
   next: {
     worst: 'Begin with the worst.',
     unconfirmed: 'Reproduce what was seen before you change anything. It may have been chance.',
     none: 'Nothing needs fixing. Run the check-up in CI to notice new weaknesses.',
-    strict: 'Accept them in the description, or declare what each request needs under promises.needs.',
+    strict: 'Accept them in the description, or declare there what each request needs.',
     open: 'Read what was not examined, remove the cause, and run the check-up again.',
   },
 

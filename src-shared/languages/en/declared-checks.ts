@@ -153,8 +153,7 @@ export const declaredChecks = {
       fault: 'Nearest fault',
       found: 'Found',
     },
-    named: (requests: string[], hasMore: boolean) =>
-      `${hasMore ? 'The first ones' : 'Affected'}: ${requests.join('; ')}.`,
+    affected: (hasMore: boolean): string => (hasMore ? 'The first affected requests' : 'Affected requests'),
     when: {
       before: (fault: string) => `before ${fault}`,
       during: (fault: string) => `during ${fault}`,

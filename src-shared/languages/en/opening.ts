@@ -31,6 +31,26 @@ export const opening = {
   badBefore: 'Requests were already failing before that.',
   inRun: (seed: number, account: string) => `The run with seed ${seed}: ${account}`,
 
+  /** the line beside the badge */
+  line: {
+    endedEarly: 'The run ended early.',
+    invalid: 'The figures of this run can’t be relied on.',
+    noEffect: 'A fault had no confirmed effect.',
+    badBefore: 'Requests were already failing before the fault.',
+    unanswered: (open: number, all: number) => `${open} of ${plural(all, 'expectation')} could not be judged.`,
+    noConclusion: 'The run allows no conclusion.',
+    missed: (missed: number, all: number) => `${missed} of ${plural(all, 'expectation')} ${were(missed)} not met.`,
+    bad: (bad: number, all: number) => `${capitalized(some(bad, all))} failed or took too long.`,
+    outage: (name: string, bad: number, all: number, others: number) =>
+      `Outage of ${name}${others > 0 ? ` and ${others} more` : ''}: ${some(bad, all)}${others > 0 ? ` to ${name}` : ''} got no good answer.`,
+    violated: (check: string) => `The check ${check} failed.`,
+    noFinding: (faults: number) => `No finding after breaking calls in ${plural(faults, 'way')}.`,
+    noFlag: (links: number) => `Measured ${plural(links, 'link')}, and flagged none.`,
+    flag: (kind: string, link: string) => `${kind} on ${link}.`,
+    firstOf: (count: number, first: string) => `First of ${count}: ${first}`,
+    inRun: (seed: number, line: string) => `Seed ${seed}: ${line}`,
+  },
+
   users: {
     meanwhile: (hurt: string[], working: string[]) =>
       `Meanwhile, ${listed(hurt)}${working.length === 0 ? '' : `; ${listed(working)} kept working`}.`,

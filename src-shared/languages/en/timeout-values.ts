@@ -74,7 +74,7 @@ export const timeoutValues = {
     limit: (by: 'outer' | 'promise' | 'default-promise', outer: string, ms: number): string =>
       by === 'outer'
         ? `${outer} gives up after ${duration(ms)}`
-        : `users may wait ${duration(ms)} for an error (${by === 'promise' ? 'promises.waits' : 'only the default of promises.waits'})`,
+        : `users may wait ${duration(ms)} for an error (${by === 'promise' ? 'as the description promises' : 'only the default'})`,
     upper: (ms: number, limit: string, attempts: number, pausesMs: number, fallbackMs: number) =>
       `The upper end is ${duration(ms)}, rounded down: ${limit}, and ${listed([
         plural(attempts, 'attempt'),

@@ -124,7 +124,7 @@ export const weaknesses = {
       `${link} still carried ${factor} times as many calls as usual, and most of them failed or were given up`,
     onlyCallers: (names: string[], service: string) =>
       `Without a fault, only ${few(names)} requests were seen to call ${service}.`,
-    undeclared: (request: string, service: string) => `promises.needs doesn’t list ${service} for ${request}.`,
+    undeclared: (request: string, service: string) => `The description doesn’t say that ${request} needs ${service}.`,
     elected: (ms: number) => `A new leader was elected after ${duration(ms)}.`,
     notElected: (ms: number) => `No new leader was seen in the ${duration(ms)} of the fault.`,
   },
@@ -175,12 +175,12 @@ export const weaknesses = {
     'fallback-gap':
       'Use the fallback for every kind of failure: refused connections, timeouts, error statuses and broken answers.',
     'hard-dependency':
-      'If the requests can’t work without the service, list it under promises.needs. Otherwise, give them a fallback.',
-    'new-dependency': 'Give the request a fallback. If the dependency is intended, add it to promises.needs.',
+      'If the requests can’t work without the service, declare that need in the description. Otherwise, give them a fallback.',
+    'new-dependency': 'Give the request a fallback. If the dependency is intended, declare it in the description.',
     'bad-replica-used':
       'Take a replica out of use when its calls or health checks fail, and retry a failed connection on another one.',
     'slow-failover':
-      'Shorten the time until a failure is detected, and let clients find the new node at once. If this time is acceptable, raise promises.outage.',
+      'Shorten the time until a failure is detected, and let clients find the new node at once. If this time is acceptable, allow a longer outage in the description.',
     'no-failover':
       'Let a leader step down when it can’t serve or reach a majority, and check its health on the path that clients use.',
     'single-point': 'Run a second replica, and let callers switch to it.',

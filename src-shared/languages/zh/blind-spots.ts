@@ -9,6 +9,23 @@ const declareContent = '请用 `has`、`lacks` 或 `contains` 写明正常响应
 
 export const blindSpots: typeof en.blindSpots = {
   notJudged: (sentences) => `有些方面未能判定。${sentences}`,
+  inShort: (subject, more) => `未判定：${subject}${more > 0 ? `等 ${more + 1} 项` : ''}。`,
+  subjects: {
+    'failed-checks': '未通过的检查',
+    'open-questions': '待回答的问题',
+    'stopped-calls': '对外部主机的调用',
+    'undelivered-writes': '写入的效果',
+    'unjudged-content': '响应的内容',
+    'unchecked-writes': '写入的效果',
+    'unsent-requests': '未能发出的请求',
+    'unread-links': '无法解析的链路',
+    'changed-answers': '发生变化的响应',
+    'unseen-effects': '部分数据',
+    'inconclusive-search': '单个调用',
+    'unmeasured-timeouts': '部分超时',
+    'withheld-requests': '未发送的请求',
+    other: '部分结果',
+  },
   more: (count) => `另有 ${count} 项列在“未检查的内容”中。`,
   failedChecks: (checks) => `${listed(checks)} 未通过，但计划没有期望的检查不影响结论。`,
   undelivered: (requests, caller, called) =>

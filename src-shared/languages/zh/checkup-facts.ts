@@ -49,7 +49,8 @@ export const checkupFacts: typeof en.checkupFacts = {
   stillError: (called, code) => `对 ${called} 的调用以 ${code} 失败。`,
   waited: (caller, call, timeoutMs, attempts) =>
     `${caller} 等待 ${call} ${duration(timeoutMs)}${attempts > 1 ? `，共尝试 ${attempts} 次` : ''}。`,
-  promised: (key, ms, isStated) => `promises.${key} ${isStated ? '只允许' : '默认为'} ${duration(ms)}。`,
+  promised: (key, ms, isStated) =>
+    `${isStated ? '描述文件只允许' : '默认只允许'}用户等待${key === 'waits' ? '错误' : '响应'} ${duration(ms)}。`,
   fallbackOf: (call) => `它是 ${call} 的备用调用。`,
   sent: (caller, call, attempts) => `${caller} 把 ${call} 发送了 ${attempts} 次`,
   retriedEarly: (caller, call, retries, pauseMs, askedMs) =>
@@ -61,6 +62,6 @@ export const checkupFacts: typeof en.checkupFacts = {
   },
   gaveUp: (outer, ms) => `${outer} 在 ${duration(ms)} 后已经放弃。`,
   leaveTime: '为这个调用单独设置超时，让降级能在上游放弃之前完成。',
-  ifIntended: (request, service) => `如果 ${request} 确实离不开 ${service}，请把它列入 promises.needs。`,
+  ifIntended: (request, service) => `如果 ${request} 确实离不开 ${service}，请在描述文件中声明这个依赖。`,
   underLoad: (command) => `可能很少有用户察觉，也还没有在负载下出现过。要试一试，请运行：${command}`,
 }

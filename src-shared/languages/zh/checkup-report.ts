@@ -50,6 +50,8 @@ export const checkupReport: typeof en.checkupReport = {
     strict: (count, title) =>
       `使用 --strict 时，${count} 个意料之中但未被描述文件接受的弱点会导致失败${count > 1 ? '，例如' : '：'}“${title}”。`,
     gaps: (counts) => `未完全检查：${counts.join('、')}。`,
+    someGaps: '有些内容未检查。',
+    judged: (judged, all) => `${all} 个实验中 ${judged} 个有结果。`,
     gap: {
       experiments: (count) => `${count} 个实验`,
       links: (count) => `${count} 条链路`,
@@ -75,13 +77,17 @@ export const checkupReport: typeof en.checkupReport = {
     show: (id) => `在终端查看：faultline show ${id}`,
   },
 
-  map: (hasMarks) => `服务及其调用关系。${hasMarks ? '数字标出弱点所在的位置，红色表示严重。' : ''}`,
+  map: {
+    services: '服务及其调用关系。',
+    marks: '数字标出弱点所在的位置，红色表示服务中断或更严重的问题。',
+    rows: '数字是现存弱点在下表中的行号，红色表示服务中断或更严重的问题。',
+  },
 
   next: {
     worst: '先处理最严重的。',
     unconfirmed: '先复现看到的现象，再做改动。它可能只是偶然。',
     none: '无需修复。在 CI 中运行体检，可以及时发现新的弱点。',
-    strict: '请在描述文件中接受它们，或在 promises.needs 下声明每种请求的强依赖。',
+    strict: '请在描述文件中接受它们，或在其中声明每种请求的强依赖。',
     open: '查看未检查的内容，排除原因后重新体检。',
   },
 

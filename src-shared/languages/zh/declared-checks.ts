@@ -1,5 +1,6 @@
 /** The checks that a description declares: their keys, problems in them, and their results. */
 import type * as en from '../en/declared-checks'
+import { spaced } from './grammar'
 import { duration } from './numbers'
 
 const count = (n: number): string => n.toLocaleString('zh')
@@ -118,9 +119,9 @@ export const declaredChecks: typeof en.declaredChecks = {
     ended: (requests, firstMs, lastMs, place) =>
       `${count(requests)} 个的结束时间为 ${times(firstMs, lastMs)}，${place}。`,
     excess: (calls, firstMs, lastMs, place) => `${count(calls)} 次发生在 ${times(firstMs, lastMs)}，${place}。`,
-    before: (fault, ms) => `在 ${fault} 之前的 ${duration(ms)} 内`,
-    during: (fault) => `在 ${fault} 期间`,
-    after: (fault, ms) => `在 ${fault} 之后的 ${duration(ms)} 内`,
+    before: (fault, ms) => `在${spaced(fault)}之前的 ${duration(ms)} 内`,
+    during: (fault) => `在${spaced(fault)}期间`,
+    after: (fault, ms) => `在${spaced(fault)}之后的 ${duration(ms)} 内`,
     withoutFault: '当时没有任何故障',
   },
 
@@ -138,7 +139,7 @@ export const declaredChecks: typeof en.declaredChecks = {
       fault: '最近的故障',
       found: '读到的结果',
     },
-    named: (requests, hasMore) => `${hasMore ? '最早的几个' : '涉及'}：${requests.join('；')}。`,
+    affected: (hasMore) => (hasMore ? '最早受影响的请求' : '受影响的请求'),
     when: {
       before: (fault) => `${fault} 之前`,
       during: (fault) => `${fault} 期间`,

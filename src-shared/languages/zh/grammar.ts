@@ -4,6 +4,9 @@ import { listsIn } from '../lists'
 
 export const listed = listsIn('zh')
 
+/** Sets a Latin name apart from the Chinese words around it. */
+export const spaced = (name: string): string => name.replace(/^(?=\w)|(?<=\w)$/g, ' ')
+
 export const grammar: typeof en.grammar = {
   and: (texts) => listed(texts),
   or: (texts) => listed(texts, 'or'),

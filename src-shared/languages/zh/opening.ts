@@ -22,6 +22,25 @@ export const opening: typeof en.opening = {
   badBefore: '在此之前，请求已经在失败。',
   inRun: (seed, account) => `种子为 ${seed} 的那次运行：${account}`,
 
+  line: {
+    endedEarly: '运行提前结束。',
+    invalid: '这次运行的数据不可靠。',
+    noEffect: '有故障未确认生效。',
+    badBefore: '故障注入前请求就已经在失败。',
+    unanswered: (open, all) => `${all} 项期望中有 ${open} 项无法判定。`,
+    noConclusion: '这次运行得不出结论。',
+    missed: (missed, all) => `${all} 项期望中有 ${missed} 项未达标。`,
+    bad: (bad, all) => `${some(bad, all)}失败或太慢。`,
+    outage: (name, bad, all, others) =>
+      `${name} ${others > 0 ? `等 ${others + 1} 种请求` : ''}中断：${some(bad, all, others > 0 ? name : '')}没有得到正常响应。`,
+    violated: (check) => `检查 ${check} 未通过。`,
+    noFinding: (faults) => `以 ${faults} 种方式破坏调用，没有发现问题。`,
+    noFlag: (links) => `测量了 ${links} 条链路，均无标记。`,
+    flag: (kind, link) => `${link} ${kind}。`,
+    firstOf: (count, first) => `共 ${count} 项，第一项：${first}`,
+    inRun: (seed, line) => `种子 ${seed}：${line}`,
+  },
+
   users: {
     meanwhile: (hurt, working) =>
       `其间，${hurt.join('，')}${working.length === 0 ? '' : `；${listed(working)} 不受影响`}。`,

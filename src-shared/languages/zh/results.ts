@@ -1,6 +1,6 @@
 /** The texts of results, in the order of the sections that use them. */
 import type * as en from '../en/results'
-import { grammar, listed } from './grammar'
+import { grammar, listed, spaced } from './grammar'
 import { duration, share } from './numbers'
 import { causeNames, remedies } from './causes'
 
@@ -89,9 +89,10 @@ export const results: typeof en.results = {
     goodRequests: (good, all) => `${all} 个请求中 ${good} 个正常`,
     tooFew: (requests) => `至少要 100 个请求，只有 ${requests} 个`,
     noFaults: '计划中没有故障',
-    observedFor: (fault, time) => `${fault}，已观察 ${time}`,
-    fromEnd: (fault) => `${fault}，从故障结束到请求恢复正常`,
-    fromEffect: (fault) => `${fault}，从故障生效到请求恢复正常`,
+    after: (fault) => `${spaced(fault)}之后`.trimStart(),
+    observedFor: (fault, time) => `${spaced(fault).trimStart()}之后，已观察 ${time}`,
+    fromEnd: (fault) => `从${spaced(fault)}结束到请求恢复正常`,
+    fromEffect: (fault) => `从${spaced(fault)}生效到请求恢复正常`,
     strays: (n) => `此后有 ${n} 个零星失败`,
     scattered: (bad) => `但仍有 ${bad.toLocaleString('en')} 个请求没有得到正常响应`,
     continued: '请求一直正常',

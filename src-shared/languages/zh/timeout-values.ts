@@ -70,7 +70,7 @@ export const timeoutValues: typeof en.timeoutValues = {
     limit: (by, outer, ms) =>
       by === 'outer'
         ? `${outer} 在 ${duration(ms)} 后放弃`
-        : `用户等待错误的时间不得超过 ${duration(ms)}（${by === 'promise' ? 'promises.waits' : '这只是 promises.waits 的默认值'}）`,
+        : `用户等待错误的时间不得超过 ${duration(ms)}（${by === 'promise' ? '描述文件的承诺' : '这只是默认值'}）`,
     upper: (ms, limit, attempts, pausesMs, fallbackMs) =>
       `上限为 ${duration(ms)}（向下取整）：${limit}，而 ${[
         `${attempts} 次尝试`,

@@ -84,7 +84,7 @@ function usersInAll(report: LoadReport, { timeline }: FactSource): Message {
 const DEATHS_MAX = 2
 
 /** Tells of the servers that died for good. A worker is left out, because its death would seem to explain failed requests. */
-const deaths = ({ lastingDeaths }: RunFacts): Message[] =>
+export const deaths = ({ lastingDeaths }: RunFacts): Message[] =>
   lastingDeaths
     .filter(({ worker }) => !worker)
     .slice(0, DEATHS_MAX)
@@ -93,7 +93,7 @@ const deaths = ({ lastingDeaths }: RunFacts): Message[] =>
 /** Service that is back within this time of the end of a fault came back with it. */
 const WITH_END_MS = 500
 
-function recovery(fault: FaultFacts, { confirmed }: RunFacts, report: Report): Message[] {
+export function recovery(fault: FaultFacts, { confirmed }: RunFacts, report: Report): Message[] {
   const found = recoveryOf(fault.result)
   const lengthMs = Math.max(fault.toMs, ...overlapping(fault, confirmed).map(({ toMs }) => toMs)) - fault.fromMs
   if (found.kind === 'restored') {

@@ -1,5 +1,5 @@
 /** The first part of a drill's result: what happened, how the trainee did, and questions to think about. */
-import { drillWords as say, grammar, words } from '../../languages'
+import { drillWords as say, grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { isAdded } from '../../plan/templates/drill-actions'
 import type { Debrief, DrillEntry } from '../../run/drills/drill'
@@ -32,6 +32,7 @@ export function debrief({ drill }: ReportModel): Section | null {
   const [added, planned] = [felt.filter(({ id }) => isAdded(id)), felt.filter(({ id }) => !isAdded(id))]
   const fromMs = Math.min(...planned.map((fault) => fault.fromMs))
   const problems = answer && planned.length > 0 ? [{ ...answer, fromMs }, ...added] : felt
+  const told = problems.map((one) => say.felt(causeText(one.cause), grammar.and(one.nodes), moment(one.fromMs)))
   const happened =
     felt.length === 0
       ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
@@ -39,9 +40,7 @@ export function debrief({ drill }: ReportModel): Section | null {
         : drill.damage.isUnfinished
           ? say.notYetFelt
           : say.calm
-      : grammar.sentences(
-          problems.map((one) => say.felt(causeText(one.cause), grammar.and(one.nodes), moment(one.fromMs))),
-        )
+      : grammar.sentences(told)
   const known = (
     [
       [say.happened, cause],
@@ -66,6 +65,7 @@ export function debrief({ drill }: ReportModel): Section | null {
             drill.void?.kind === 'lab'
               ? say.voidSentence(words.outcome.asSentences([translated(drill.void.reason)]))
               : say.early,
+          lines: [drill.void?.kind === 'lab' ? texts.opening.line.invalid : say.early],
           end: '',
         }
       : {
@@ -74,6 +74,12 @@ export function debrief({ drill }: ReportModel): Section | null {
           tone: scoreTone(total),
           sign: '',
           sentence: happened,
+          lines: [
+            happened,
+            ...told
+              .slice(0, 1)
+              .map((first) => (told.length > 1 ? texts.opening.line.firstOf(told.length, first) : first)),
+          ],
           end: say.over[why ?? 'null'],
         },
     drill.void?.kind !== 'early' && { kind: 'figures', figures },

@@ -29,12 +29,17 @@ export function checkVerdicts({ report: { checks = [], expectations } }: ReportM
       !implied || verdict === 'violated' || expectations.some(({ check }) => check === name),
   )
   if (shown.length === 0) return null
-  const sentenceOf = ({ summary, examples, kind }: DeclaredResult): string => {
-    const named = kind === 'one-call' ? [] : examples.slice(0, NAMED_MAX).map(({ request }) => request)
-    const more = named.length > 0 && named.length < examples.length
-    return texts.grammar.sentences([translated(summary), ...(named.length > 0 ? [say.named(named, more)] : [])])
-  }
-  return section('checks', say.title, [verdictTable('checks', shown, sentenceOf)])
+  return section('checks', say.title, [verdictTable('checks', shown), affectedTable(shown)], { isBelow: true })
+}
+
+/** The sentence of a check counts its requests. Their values, such as UUIDs, are only in tables. */
+function affectedTable(checks: readonly DeclaredResult[]): Table | null {
+  const named = checks.filter(({ kind }) => kind !== 'one-call')
+  const rows = named.flatMap(({ name, examples }) =>
+    examples.slice(0, NAMED_MAX).map((one) => [name, code(one.request)]),
+  )
+  const hasMore = named.some(({ examples }) => examples.length > NAMED_MAX)
+  return rows.length > 0 ? table('affected', [say.columns.check, say.affected(hasMore)], rows) : null
 }
 
 export function checkDetails({ report: { checks = [] } }: ReportModel): Section | null {
@@ -45,7 +50,7 @@ export function checkDetails({ report: { checks = [] } }: ReportModel): Section 
     'effects-of-requests',
     say.details,
     [
-      verdictTable('all-checks', checks, ({ summary }) => translated(summary)),
+      verdictTable('all-checks', checks),
       checks.some(({ implied }) => implied) && note(say.implied),
       checks.some(({ kind }) => kind === 'one-call') && note(say.counted),
       ...checks.flatMap(violationBlocks),
@@ -58,16 +63,12 @@ export function checkDetails({ report: { checks = [] } }: ReportModel): Section 
 export const nearFaultText = ({ faults, when }: CheckViolation): string =>
   when === null ? texts.declaredChecks.result.withoutFault : say.when[when](texts.grammar.and(faults))
 
-function verdictTable(
-  id: string,
-  checks: readonly DeclaredResult[],
-  sentenceOf: (check: DeclaredResult) => string,
-): Table {
+function verdictTable(id: string, checks: readonly DeclaredResult[]): Table {
   const { ok, violated, unknown } = texts.declaredChecks.verdicts
   const rows = checks.map((check): Cell[] => [
     check.name,
     toned(check.verdict === 'unknown' ? null : check.verdict === 'ok', ok, violated, unknown),
-    sentenceOf(check),
+    translated(check.summary),
   ])
   return { ...table(id, columnsOf(say.columns, { check: null, verdict: null, seen: null }), rows), isMain: true }
 }

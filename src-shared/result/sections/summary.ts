@@ -27,6 +27,7 @@ import type { RunFacts } from '../facts/facts'
 import { accountOf } from '../opening/account'
 import { adviceFor } from '../opening/advice'
 import { plainItem } from '../opening/expectations'
+import { linesOfRun } from '../opening/lines'
 import { keyFigures, expectationLabel, missedObjectives, observedText, shownHeadline } from '../outcome'
 import { hasOtherUnmet } from '../timeouts/headline'
 import { findingList } from './call-by-call'
@@ -53,6 +54,7 @@ export function verdict(model: ReportModel, runFacts: RunFacts): Section | null 
       tone,
       sign,
       sentence: translated(accountOf(model, runFacts)),
+      lines: linesOfRun(report, runFacts).map(translated),
       end: report.end === 'COMPLETED' ? tally : say.run(report.end, stoppedBy(report)),
     },
     !report.valid && warning(say.invalid),
@@ -103,11 +105,7 @@ function unmet(report: Report): Block[] {
   const all = [false, null].flatMap((answer) => report.expectations.filter(({ held }) => held === answer))
   const items = all
     .slice(0, UNMET_MAX)
-    .map((one): RichText => [
-      resultOf(one),
-      ` · ${translated(plainItem(one, report))} `,
-      { kind: 'note', text: `(${one.metric})` },
-    ])
+    .map((one): RichText => [resultOf(one), ` · ${translated(plainItem(one, report))}`])
   return present([
     items.length > 0 && list(items),
     all.length > UNMET_MAX && note(texts.opening.expectations.more(all.length - UNMET_MAX)),

@@ -3,12 +3,13 @@
  * every run.
  */
 import { configurationWords, grammar, repeatWords as say, texts, words } from '../../languages'
+import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { valueAt } from '../../yaml/edit'
 import { metrics } from '../../plan/expectations/metrics'
 import type { Metric } from '../../plan/plan'
-import { toneWithBlindSpots } from '../../run/blind-spots'
+import { blindSpotsInShort, toneWithBlindSpots } from '../../run/blind-spots'
 import type { Verdict } from '../../run/report'
 import type { Repeat, RepeatedExpectation, RepeatedRun } from '../../run/studies/repeat'
 import type { MetricUnit } from '../../yaml/condition'
@@ -34,6 +35,7 @@ import { deriveFacts } from '../facts/facts'
 import type { FactSource } from '../facts/faults'
 import { accountOf } from '../opening/account'
 import { adviceFor, isAllClear } from '../opening/advice'
+import { afterCaveats, newsOf } from '../opening/lines'
 import { headlineOf, headlineSigns, headlineTones, expectationLabel, observedText } from '../outcome'
 import { recoveryCell, type RunColumn, runColumns } from '../runs'
 import { duration, PERCENT, type Quantity, share } from '../words/numbers'
@@ -52,6 +54,8 @@ export interface RepeatTrack {
   /** what happened, and what to do about it */
   account: Message
   advice: Message
+  /** the account in one line, in several wordings */
+  lines: Message[]
   toMs: number
   /** length of the window over which availability is measured */
   windowMs: number
@@ -69,6 +73,7 @@ export function trackOf(model: FactSource): RepeatTrack {
     run: report.run,
     account: accountOf(model, runFacts),
     advice: adviceFor(model, runFacts),
+    lines: newsOf(report, runFacts),
     toMs,
     windowMs: availabilityWindowMs,
     availability: all.filter(([, value], i) => i === 0 || value !== all[i - 1]![1]),
@@ -94,7 +99,7 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
             'answer',
             sections.answer,
             [
-              verdict(result, example?.account),
+              verdict(result, example),
               end !== 'COMPLETED' &&
                 warning(end === 'ERRORED' ? say.failed(result.problem && translated(result.problem)) : say.stopped),
               chart && { kind: 'plot', plot: chart },
@@ -126,6 +131,7 @@ export function describeRepeat({ result, planText, tracks }: RepeatModel): Docum
 /** What one run tells. `advice` is null if nothing has to be done. */
 export interface Example {
   account: string
+  lines: Message[]
   advice: string | null
 }
 
@@ -139,19 +145,22 @@ export function exampleOf({ result, tracks }: Omit<RepeatModel, 'planText'>, wan
   if (example === undefined) return null
   return {
     account: texts.opening.inRun(example.seed, translated(example.account)),
+    lines: example.lines.map((line) => message.opening.line.inRun(example.seed, line)),
     advice: isAllClear(example.advice) ? null : translated(example.advice),
   }
 }
 
-function verdict(result: Repeat, account = translated(result.summary)): Block {
+function verdict(result: Repeat, example: Example | null): Block {
   const headline = headlineOf(result)
   const seeds = result.runs.map(({ seed }) => seed)
+  const caveats = result.verdict === 'NOT_HELD' ? [] : blindSpotsInShort(result)
   return {
     kind: 'verdict',
     headline: headline === 'INVALID' ? say.invalidHeadline : say.headline(result),
     tone: toneWithBlindSpots(result, headlineTones[headline]),
     sign: headlineSigns[headline],
-    sentence: account,
+    sentence: example?.account ?? translated(result.summary),
+    lines: afterCaveats(caveats, example?.lines ?? [result.summary]).map(translated),
     end: say.end(result.runs.length, say.seeds(Math.min(...seeds), Math.max(...seeds))),
   }
 }

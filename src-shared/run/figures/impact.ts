@@ -56,6 +56,9 @@ export interface RequestImpact {
   real_ends?: RealEnd[]
 }
 
+/** Whether nearly all requests were bad. A few good ones, such as cached answers, don't make that a degradation. */
+export const isOutage = (availability: number | null): boolean => availability !== null && availability <= 0.1
+
 /** Whether all requests of a name were sent, and were good. */
 export const keptWorking = ({ availability, unsent }: RequestImpact): boolean => availability === 1 && !unsent
 

@@ -6,6 +6,7 @@ import {
   type ServiceReadings,
   type ServiceState,
   serviceStateOf,
+  stateOfServices,
   stateWithoutLeader,
 } from '../../../src-main/run/service-state'
 
@@ -28,6 +29,15 @@ describe('the service state', () => {
     expect(serviceStateOf(well)).toEqual({ state: 'SERVING', reason: '' })
     expect(stateOf({ availability: null, unservedMs: null })).toBe('SERVING: ')
     expect(stateOf({ leader: null, leaderlessMs: 200 })).toBe('SERVING: ') // one late heartbeat
+  })
+
+  it('is NOT SERVING if 97 % of the requests fail, and DEGRADED if half of them do', () => {
+    const statesAt = (availability: number): string[] =>
+      [serviceStateOf, stateWithoutLeader, stateOfServices].map(
+        (decide) => decide({ ...well, down: [], leaderless: null, availability } as never).state,
+      )
+    expect(statesAt(0.03)).toEqual(Array(3).fill('NOT SERVING'))
+    expect(statesAt(0.5)).toEqual(Array(3).fill('DEGRADED'))
   })
 
   it('is NOT SERVING at an availability of 0 %, whatever the cause', () => {

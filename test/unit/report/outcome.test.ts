@@ -146,11 +146,11 @@ describe('recovery', () => {
   it('is that of the slowest fault', () => {
     expect(of(one, { ...one, id: 'b', restored_ms: 1_900 })).toMatchObject({
       value: '900 ms',
-      note: expect.stringContaining('b, '),
+      note: expect.stringContaining('of b until'),
     })
     expect(of(one, { ...one, id: 'b', restored_ms: null, censored_at_ms: 6_000 })).toMatchObject({
       value: 'not restored',
-      note: 'b, observed for 5 s',
+      note: 'after b, observed for 5 s',
     })
   })
 
@@ -158,7 +158,7 @@ describe('recovery', () => {
     const soon = { ...one, id: 'soon', restored_ms: null, censored_at_ms: 4_000, restored_not_before_ms: 1_208 }
     expect(
       of({ ...one, restored_ms: 1_100 }, soon, { ...soon, id: 'later', restored_not_before_ms: 1_900 }),
-    ).toMatchObject({ value: '≥ 900 ms', note: 'later, observed for 3 s' })
+    ).toMatchObject({ value: '≥ 900 ms', note: 'after later, observed for 3 s' })
     expect(of({ ...one, restored_ms: 6_000 }, soon)).toMatchObject({ value: '5 s' })
     expect(of(soon, { ...soon, restored_not_before_ms: 4_000 })).toMatchObject({ value: 'not restored' })
     const expected = { metric: 'recovery', expected: '<= 100ms', observed: null, held: false }
@@ -167,10 +167,13 @@ describe('recovery', () => {
 
   it('counts from the end of a load fault, as too much load is no recovery', () => {
     const spike = { ...one, id: 'spike-1', fault: 'spike', undone_ms: 5_000, restored_ms: 6_480 }
-    expect(of(spike)).toMatchObject({ value: '1.48 s', note: 'spike-1, from its end until requests succeeded again' })
+    expect(of(spike)).toMatchObject({
+      value: '1.48 s',
+      note: 'from the end of the fault until requests succeeded again',
+    })
     expect(of(spike, { ...one, restored_ms: 3_000 })).toMatchObject({
       value: '2 s',
-      note: 'crash-1, from its effect until requests succeeded again',
+      note: 'from the effect of crash-1 until requests succeeded again',
     })
     expect(of({ ...spike, restored_ms: 4_000 })).toMatchObject({ value: '0 ms' })
     expect(figuresOf({ report: { ...report, faults: [spike] } }).recovery_ms).toBe(1_480)
