@@ -2,8 +2,7 @@
  * Opens a document with its badge, one line and its main picture. The window, HTML and PDF draw it like that. Terminal and
  * Markdown have no pictures, so they begin with the whole verdict.
  */
-import { grammar } from '../languages'
-import { type Block, type Document, paragraph, present, type Section, type VerdictBlock } from './document'
+import { type Block, type Document, note, paragraph, present, type Section, type VerdictBlock } from './document'
 import { widthOf } from './words/width'
 
 /** The characters that a row of the smallest window holds. A character of the badge is wider than one of the line. */
@@ -39,16 +38,15 @@ export function splitOpening(document: Document): { opening: Block[]; rest: Docu
     .filter(({ blocks }) => blocks.length > 0)
   const line = chooseLine(verdict)
   return {
-    opening: present<Block>([{ ...verdict, sentence: line, end: '' }, picture, remainderOf(verdict, line)]),
+    opening: present<Block>([{ ...verdict, sentence: line, end: '' }, picture, ...remainderOf(verdict, line)]),
     rest: { ...document, parts: [{ ...first, sections }, ...others] },
   }
 }
 
 const picturesIn = ({ blocks }: Section): Block[] => blocks.filter(({ kind }) => PICTURES.includes(kind))
 
-/** Returns what the line has left out; null = nothing. */
-function remainderOf({ sentence, end }: VerdictBlock, line: string): Block | null {
+/** Returns what the line has left out. */
+function remainderOf({ sentence, end }: VerdictBlock, line: string): Block[] {
   const text = sentence.startsWith(line) ? sentence.slice(line.length).trim() : sentence
-  if (end === '') return text === '' ? null : paragraph(text)
-  return paragraph([grammar.sentences([text, '']), { kind: 'note', text: end }])
+  return present([text !== '' && paragraph(text), end !== '' && note(end)])
 }

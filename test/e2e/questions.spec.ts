@@ -17,7 +17,7 @@ test('a question is answered with a reason, which its description keeps', async 
   await page.getByRole('navigation').getByRole('button', { name: 'Results' }).click()
   await page.locator('tr[data-run]').getByRole('button').click()
   await expect(page.locator('.verdict')).toContainText('Not judged: open questions')
-  await expect(page.locator('p.opening').last()).toContainText('1 question about order needs your answer')
+  await expect(page.locator('p.opening.text').first()).toContainText('1 question about order needs your answer')
 
   const form = page.getByRole('group', { name: 'Your answer' })
   await expect(form.getByRole('button', { name: 'Intended' })).toBeDisabled()

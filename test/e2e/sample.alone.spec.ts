@@ -22,7 +22,9 @@ test('the sample runs to its end: its leader crashes and is replaced, and its ex
   expect(report.cleanup.done).toBe(report.cleanup.of)
   await expect(verdict).toContainText('HELD')
   await expect(page.locator('.verdict')).toContainText('(the leader) crashed.')
-  await expect(page.locator('p.opening').last()).toContainText(/\(the leader\) crashed\. n\d took over as the leader\./)
+  await expect(page.locator('p.opening.text').first()).toContainText(
+    /\(the leader\) crashed\. n\d took over as the leader\./,
+  )
   await shoot(page, 'sample-result')
 
   await page.getByRole('button', { name: 'Expand all' }).click()

@@ -153,6 +153,11 @@ const withUnitsJoined = (text: string): string => text.replaceAll(/(?<=\d) /g, '
   margin-bottom: 18px;
 }
 
+.above-line .below :deep(.labels button) {
+  top: 0;
+  padding-block: 1px;
+}
+
 .above-line .below {
   flex: 1 1 0;
   min-width: 0;

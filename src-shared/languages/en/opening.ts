@@ -42,7 +42,7 @@ export const opening = {
     missed: (missed: number, all: number) => `${missed} of ${plural(all, 'expectation')} ${were(missed)} not met.`,
     bad: (bad: number, all: number) => `${capitalized(some(bad, all))} failed or took too long.`,
     outage: (name: string, bad: number, all: number, others: number) =>
-      `Outage of ${name}${others > 0 ? ` and ${others} more` : ''}: ${some(bad, all)}${others > 0 ? ` to ${name}` : ''} got no good answer.`,
+      `Outage during the fault: ${some(bad, all, name)} failed or took too long${others > 0 ? `, like ${plural(others, 'other kind')}` : ''}.`,
     violated: (check: string) => `The check ${check} failed.`,
     noFinding: (faults: number) => `No finding after breaking calls in ${plural(faults, 'way')}.`,
     noFlag: (links: number) => `Measured ${plural(links, 'link')}, and flagged none.`,

@@ -32,7 +32,7 @@ export const opening: typeof en.opening = {
     missed: (missed, all) => `${all} 项期望中有 ${missed} 项未达标。`,
     bad: (bad, all) => `${some(bad, all)}失败或太慢。`,
     outage: (name, bad, all, others) =>
-      `${name} ${others > 0 ? `等 ${others + 1} 种请求` : ''}中断：${some(bad, all, others > 0 ? name : '')}没有得到正常响应。`,
+      `故障期间服务中断：${some(bad, all, name)}失败或太慢${others > 0 ? `，另有 ${others} 种请求也是如此` : ''}。`,
     violated: (check) => `检查 ${check} 未通过。`,
     noFinding: (faults) => `以 ${faults} 种方式破坏调用，没有发现问题。`,
     noFlag: (links) => `测量了 ${links} 条链路，均无标记。`,

@@ -105,7 +105,11 @@ function unmet(report: Report): Block[] {
   const all = [false, null].flatMap((answer) => report.expectations.filter(({ held }) => held === answer))
   const items = all
     .slice(0, UNMET_MAX)
-    .map((one): RichText => [resultOf(one), ` · ${translated(plainItem(one, report))}`])
+    .map((one): RichText => [
+      resultOf(one),
+      ` · ${translated(plainItem(one, report))} `,
+      { kind: 'note', text: `(${one.metric})` },
+    ])
   return present([
     items.length > 0 && list(items),
     all.length > UNMET_MAX && note(texts.opening.expectations.more(all.length - UNMET_MAX)),

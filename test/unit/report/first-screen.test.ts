@@ -18,7 +18,7 @@ describe('the opening of a run', () => {
   it.each([
     ['raft/leader-crash', 'timeline', /^n3 \(the leader\) crashed\. Longest time without a leader: 568 ms, expected/],
     ['raft/lost-voters', 'timeline', /71 acknowledged writes were lost\.$/],
-    ['blind-spots/careful', 'timeline', /Outage of order: all 38 requests got no good answer\.$/],
+    ['blind-spots/careful', 'timeline', /^Outage during the fault: all 38 order requests failed or took too long\.$/],
     ['blind-spots/backlog-checked', 'timeline', /^Not judged: the effects of writes\. None of the 78 requests failed/],
     ['blind-spots/unexpected-check', 'timeline', /^Not judged: a failed check.*The check arrived failed\.$/],
     ['timeouts/mistakes', 'map', /^First of 8: No timeout seen on web → backup\.$/],
@@ -32,13 +32,15 @@ describe('the opening of a run', () => {
     const { opening, rest } = splitOpening(document)
     expect(lineOf(document)).toMatch(line)
     expect(lineOf(document).length).toBeLessThan(100)
-    expect(opening.map(({ kind }) => kind)).toEqual(['verdict', picture, 'text'])
+    expect(opening.slice(0, 3).map(({ kind }) => kind)).toEqual(['verdict', picture, 'text'])
     expect(opening.flatMap((block) => (block.kind === 'text' ? plain(block.text) : [])).join()).toContain(
       verdictIn(document).sentence,
     )
     const others = blocksOf(document).filter((block) => block.kind !== 'verdict' && block !== opening[1])
     expect(blocksOf(rest).filter((block) => block !== opening[1])).toEqual(others)
-    expect(htmlOf(document)).toMatch(/<main>\s*<section id="opening">\s*<div class="verdict[^\n]*<\/div><(figure|div)/)
+    expect(htmlOf(document)).toMatch(
+      /<main>\s*<section id="opening">\s*<div class="verdict[^\n]*<\/div>\s*<(figure|div)/,
+    )
   })
 
   it('counts the requests that violate a check, and has their values only in a table', () => {

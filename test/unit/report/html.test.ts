@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { describeRun } from '@shared/result/describe'
+import { splitOpening } from '@shared/result/first-screen'
 import type { ScoredDiagnosis } from '@shared/run/figures/diagnosis'
 import { htmlOf, renderHtml } from '../../../src-main/report/html'
 import { changed, model } from './model'
@@ -61,7 +62,7 @@ describe('HTML report', () => {
         ? sections.map((section) => `section ${section.id}`)
         : [`section ${id}`, ...sections.map((section) => `details ${section.id}`)],
     )
-    expect(ids).toEqual(expected)
+    expect(ids).toEqual(['section opening', ...expected])
     expect(html).not.toMatch(/<details[^>]* open>/)
     expect(htmlOf(describeRun(model), true)).not.toMatch(/<details(?![^>]* open>)/)
   })
