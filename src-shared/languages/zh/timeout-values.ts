@@ -37,7 +37,8 @@ export const timeoutValues: typeof en.timeoutValues = {
     seeResult: '原因见测量结果中未测量的部分。',
     noTimeout: (link, watchedMs) => `${link} 在 ${duration(watchedMs)} 内没有超时。`,
     setTimeout: (service) => `如果它的超时更长，请调大 --longest；如果没有超时，请加上。${makeComparable(service)}`,
-    addTimeout: (service) => `请加上超时，让 ${service} 从变量（如 TIMEOUT_MS）读取它，并在 compose 文件或系统描述中设置该变量。`,
+    addTimeout: (service) =>
+      `请加上超时，让 ${service} 从变量（如 TIMEOUT_MS）读取它，并在 compose 文件或系统描述中设置该变量。`,
     inCode: (service, link, ms) =>
       `没有在 ${service} 中找到决定 ${link} 超时（${duration(ms)}）的变量，该值可能写在代码中，或是库的默认值。`,
     makeComparable,

@@ -77,7 +77,7 @@ function ofLoad(report: LoadReport, facts: RunFacts): Message[] {
   const isStuck = main !== undefined && recoveryOf(main.result).kind === 'not restored'
   const afterwards = main ? recovery(main, facts, report) : []
   const [harm, isOut] = harmOf(report, facts)
-  const grave = [...damage(report), ...deaths(facts), ...(isStuck ? afterwards : []), ...(isOut ? [harm] : [])]
+  const grave = [...damage(report), ...deaths(facts), ...(isOut ? [harm] : []), ...(isStuck ? afterwards : [])]
   const failures = missed(report)
   const news = grave.length > 0 ? grave.slice(0, 1) : failures.length > 0 ? failures : [harm]
   const cause =

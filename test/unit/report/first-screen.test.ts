@@ -21,7 +21,7 @@ describe('the opening of a run', () => {
     ['blind-spots/careful', 'timeline', /^Outage during the fault: all 38 order requests failed or took too long\.$/],
     ['blind-spots/backlog-checked', 'timeline', /^Not judged: the effects of writes\. None of the 78 requests failed/],
     ['blind-spots/unexpected-check', 'timeline', /^Not judged: a failed check.*The check arrived failed\.$/],
-    ['timeouts/mistakes', 'map', /^First of 8: No timeout seen on web → backup\.$/],
+    ['timeouts/mistakes', 'map', /^First of 8: No timeout seen on web→backup\.$/],
     [
       'call-by-call/ticket-shop',
       'sequence',

@@ -57,7 +57,8 @@ describe('HTML report', () => {
     const ids = [...html.matchAll(/<(section|details class="section") id="([^"]+)"/g)].map(
       ([, element, id]) => `${element!.slice(0, 7)} ${id}`,
     )
-    const expected = describeRun({ ...model, diagnosis, violation }).parts.flatMap(({ id, question, sections }) =>
+    const { rest } = splitOpening(describeRun({ ...model, diagnosis, violation }))
+    const expected = rest.parts.flatMap(({ id, question, sections }) =>
       question === null
         ? sections.map((section) => `section ${section.id}`)
         : [`section ${id}`, ...sections.map((section) => `details ${section.id}`)],
