@@ -73,7 +73,7 @@ describe.each([...new Set(pages)])('%s', (page) => {
   })
 })
 
-it.each(['guides/plans.md', 'zh/guides/plans.md'])('%s names every metric', (page) => {
+it.each(['reference/plan-sections.md', 'zh/reference/plan-sections.md'])('%s names every metric', (page) => {
   const text = read(join('resources/handbook', page))
   expect(
     metricNames.filter(
