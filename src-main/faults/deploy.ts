@@ -14,7 +14,8 @@ export const deployObservers: ObserversOf<typeof deployFaults> = {
       for (const node of drawn.nodes) {
         const launch = cluster.system.deployments!.launchOf(node)
         if (!launch?.faults.includes(id)) continue
-        const settings = Object.fromEntries(Object.keys(values.settings).map((name) => [name, launch.settings[name]!]))
+        const got = { ...launch.variables, ...launch.settings }
+        const settings = Object.fromEntries(Object.keys(values.settings).map((name) => [name, got[name]!]))
         return say.started(node, launch.pid, flowMap(settings), launch.changed)
       }
       return null

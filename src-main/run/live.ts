@@ -52,6 +52,7 @@ export interface LiveSource {
   loadStartNs: number | null
   /** a drill: the view shows only what an operator could observe, so neither faults nor phases */
   isDrill: boolean
+  deployable?: LiveFrame['deployable']
   callByCall?: LiveFrame['callByCall']
   weaknesses?: LiveFrame['weaknesses']
   /** only in a run without a load, which has no timeline */
@@ -127,6 +128,7 @@ export class LiveView {
         pid: node.pid,
       })),
       services: servicesOf(source),
+      ...(source.deployable && !source.isDrill && { deployable: source.deployable }),
       links: linksOf(source),
       ...source.load.services.now(),
       load: {

@@ -4,6 +4,7 @@
  */
 import { join } from 'node:path'
 import { BIN_MS, type LiveFrame } from '@shared/run/live'
+import { listDeployable } from '@shared/plan/deployable'
 import { FaultlineError, errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
@@ -136,7 +137,10 @@ export class Run {
     await expectPowerCuts(plan, [data.labs, ...(system.otherFolders ?? [])])
     this.source.system = system.name
     const description = system.described?.description
-    if (description) this.manual.systems = () => ({ description })
+    if (description) {
+      this.manual.systems = () => ({ description })
+      this.source.deployable = listDeployable(plan, description)
+    }
     const measuring =
       this.request.measuring ?? reserveMeasuring({ allowConcurrent, alternative: say.run.allowConcurrent })
     let testbed = kept

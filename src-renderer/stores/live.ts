@@ -119,11 +119,14 @@ export const live = createStore('live', () => {
     return started
   }
 
-  /** Injects a fault into the current run. */
-  async function inject(fault: RequestOf<'run:inject'>): Promise<void> {
-    const injected = valueOf(await call('run:inject', fault))
-    if (injected) manual.value = [...manual.value, injected.id]
+  /** Injects a fault into the current run. The caller shows a refusal. */
+  async function tryInject(fault: RequestOf<'run:inject'>): Promise<Result<{ id: string }>> {
+    const injected = await call('run:inject', fault)
+    if (injected.ok) manual.value = [...manual.value, injected.value.id]
+    return injected
   }
+
+  const inject = async (fault: RequestOf<'run:inject'>): Promise<void> => void valueOf(await tryInject(fault))
 
   const endFault = async (id: string): Promise<void> => void valueOf(await call('run:end-fault', { id }))
 
@@ -189,6 +192,7 @@ export const live = createStore('live', () => {
     manual,
     canInject,
     inject,
+    tryInject,
     endFault,
     start,
     stop,

@@ -94,6 +94,10 @@ export const liveFrame = z.object({
       isContainer: z.literal(true).optional(),
     }),
   ),
+  /** what the fault `deploy` can change (`plan/deployable.ts`); absent in a drill, and without a description */
+  deployable: z
+    .array(z.object({ service: z.string(), name: z.string(), value: z.string(), options: z.array(z.string()) }))
+    .optional(),
   /** between nodes; of services, only those that carry calls or answers */
   links: z.array(
     z.object({

@@ -29,7 +29,7 @@ it('a container is replaced for other values, keeps its volumes and links, and l
   expect(await namesWith(engine)).toEqual(before)
 })
 
-it('the fault deploy gives a container another setting, and rolls it back', async () => {
+it('the fault deploy gives a container another setting and another variable of its compose file, and rolls them back', async () => {
   const sandbox = new Sandbox()
   onTestFinished(() => sandbox.close())
   const plan = `faultline: 1
@@ -37,11 +37,13 @@ title: t
 cluster: { system: ${JSON.stringify(join(import.meta.dirname, '../services/dialer/containers.yaml'))} }
 load: { rate: 10/s }
 phases: { warmup: 1s, baseline: 1s, faults: 4s, recovery: 4s, hold: 1s }
-timeline: [{ id: d, at: 0s, for: 3s, fault: deploy, target: web, settings: { stockTimeout: 2s } }]
+timeline: [{ id: d, at: 0s, for: 3s, fault: deploy, target: web, settings: { stockTimeout: 2s, PAY_WAIT: 7 } }]
 `
   const { stdout, stderr } = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
   expect(stdout, stderr).toContain('"COMPLETED"')
   const { run } = JSON.parse(stdout) as Report
-  const log = readFileSync(join(sandbox.data, 'runs', run, 'logs', 'web.log'), 'utf8')
-  expect(log.trim().split('\n')).toEqual(['15000', '2000', '15000'])
+  const startsOf = (service: string): string[] =>
+    readFileSync(join(sandbox.data, 'runs', run, 'logs', `${service}.log`), 'utf8').trim().split('\n')
+  expect(startsOf('web')).toEqual(['15000 1500', '2000 7', '15000 1500'])
+  expect(startsOf('jobs')).toEqual(['undefined undefined']) // the control was neither changed nor restarted
 })

@@ -4,6 +4,7 @@ import { message } from '@shared/languages/message'
 import { valuesOf } from '@shared/descriptions/sections/settings'
 import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
 import type { Configured } from '@shared/descriptions/texts/contexts'
+import { deployableVariables, problemWithAmount } from '@shared/plan/deployable'
 import { problemWith, withEnv } from '@shared/plan/sections/env'
 import type { Deployments, Launch, NodeValues } from '../../cluster/system'
 import { mistake, settingsOf } from '../loading/setting-texts'
@@ -27,8 +28,9 @@ export class NodeSettings implements Deployments {
     this.layers.set(node, layers)
     if (values === null) return void layers.delete(fault)
     const { description } = this.configured
-    const { settings: written = {}, variables = {} } = values
     // A stored plan is parsed without its description, so its values are checked here.
+    const { settings: written, variables: amounts } = this.splitAmounts(node, values.settings ?? {})
+    const variables = { ...amounts, ...values.variables }
     const texts = settingsOf(description, written, (name) => `settings.${name}`)
     for (const [name, value] of Object.entries(variables)) {
       const wrong = problemWith(description, this.serviceOf(node), name, value)
@@ -63,6 +65,22 @@ export class NodeSettings implements Deployments {
   /** Records that a node has just been started with what `nextStart` has returned. */
   launched(node: string, launch: Launch & NodeStart): void {
     this.launches.set(node, launch)
+  }
+
+  /** A deployment names variables among its settings. */
+  private splitAmounts(node: string, given: NodeValues['settings']): NodeValues {
+    const { description } = this.configured
+    const variables: NodeValues['variables'] = {}
+    for (const [name, value] of Object.entries(given)) {
+      if (Object.hasOwn(description.settings, name)) continue
+      const usual = deployableVariables(description, this.serviceOf(node))
+      if (!Object.hasOwn(usual, name)) continue
+      const problem = problemWithAmount(name, usual[name]!, value)
+      if (problem) throw mistake(problem, null)
+      variables[name] = value
+    }
+    const settings = Object.entries(given).filter(([name]) => !Object.hasOwn(variables, name))
+    return { settings: Object.fromEntries(settings), variables }
   }
 
   private valuesFor(node: string): NodeValues {

@@ -16,6 +16,7 @@ import { navigation } from '../../stores/navigation'
 import ActiveFaults from './ActiveFaults.vue'
 import CallByCallProgress from './CallByCallProgress.vue'
 import ClusterMap from './ClusterMap.vue'
+import DeployDialog from './DeployDialog.vue'
 import { faultMenu } from './faultMenu'
 import LiveCharts from './LiveCharts.vue'
 import LiveLog from './LiveLog.vue'
@@ -66,6 +67,7 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
     <template v-else>
       <RepeatProgress v-if="live.frame?.repeat" :repeat="live.frame.repeat" />
       <LiveStrip v-if="live.frame" :frame="live.frame" />
+      <DeployDialog v-if="live.canInject" />
       <div v-if="ofServices" class="top rigid" :style="{ height: `${mapPanelPx(ofServices)}px` }">
         <PanelBox :title="say.map" :caption="live.canInject ? t.live.servicesHint : ''" fill>
           <template #aside

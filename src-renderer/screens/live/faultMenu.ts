@@ -2,16 +2,22 @@
  * What can be done to a node or a link of the running cluster. The engine injects each action as a fault: it is
  * measured, shown on the timeline, and undone when the run ends.
  */
+import { shallowRef } from 'vue'
 import type { RequestOf } from '@shared/api/contract'
 import type { LiveFrame } from '@shared/run/live'
 import { lacking } from '@shared/plan/capabilities'
+import type { Deployable } from '@shared/plan/deployable'
 import { faultOf } from '@shared/plan/faults'
 import { USERS } from '@shared/result/maps/call-layers'
+import { UNNAMED } from '@shared/services/names'
 import { t } from '../../i18n'
 import type { MenuItem } from '../../parts/MenuBox.vue'
 import { live } from '../../stores/live'
 import type { MapPlace } from './placeMenu'
 import { type Action, serviceActions } from './serviceActions'
+
+/** The service or node for which a person is choosing a value to deploy; null = there is none. */
+export const deployment = shallowRef<{ target: string; choices: Deployable[] } | null>(null)
 
 /** Lists the actions on a place, then the injected faults that act there and can be ended. */
 export function faultMenu(at: MapPlace): MenuItem[] {
@@ -22,6 +28,7 @@ export function faultMenu(at: MapPlace): MenuItem[] {
   )
   return [
     ...offeredFaults(frame, at, live.inject),
+    ...deployItems(frame, at),
     ...active.map(({ id }, i) => ({
       text: t.live.actions.end(id),
       isApart: i === 0,
@@ -39,6 +46,15 @@ export const offeredFaults = (
   actionsAt(frame, at)
     .filter(({ fault }) => lacking(frame.capabilities, faultOf(fault).needs) === null)
     .map(({ label, ...fault }) => ({ text: t.live.actions[label], run: () => void inject(fault) }))
+
+/** A deployment needs a value, so it opens a dialog. */
+function deployItems(frame: LiveFrame, at: MapPlace): MenuItem[] {
+  if (!('node' in at)) return []
+  const service = frame.services.find(({ name, nodes }) => name === at.node || nodes.includes(at.node))?.name ?? UNNAMED
+  const choices = (frame.deployable ?? []).filter((one) => one.service === service)
+  const run = (): void => void (deployment.value = { target: at.node, choices })
+  return choices.length === 0 ? [] : [{ text: t.live.deploy.item, run }]
+}
 
 function actionsAt(frame: LiveFrame, at: MapPlace): Action[] {
   if (frame.capabilities.includes('services')) return serviceActions(frame, at)

@@ -9,7 +9,7 @@ export const deployments = {
   everyday: ['bad deployment', 'wrong setting'],
   caution:
     'Only for processes and containers that Faultline starts. A container is created anew, and keeps only its volumes. A node that never gets ready stops the rollout. A config file that contains the setting is written again',
-  settings: 'other values for settings of the description, e.g. { timeout: 100ms }',
+  settings: 'other values for settings of the description, or for variables of the service that are amounts, e.g. { timeout: 100ms }',
   map: {
     notMap: (what: string) => `This needs a map of names and values, not ${what}.`,
     empty: 'This map is empty. Add a name and its value.',
@@ -22,6 +22,10 @@ export const deployments = {
       `${system} has no setting "${name}". ${usedBy(target, settings)}`,
     unused: (target: string, name: string, settings: string[]) =>
       `The setting ${name} is in no command, variable or file of ${target}. ${usedBy(target, settings)}`,
+    noVariable: (service: string, name: string) => `${service} has no variable ${name} that a deployment can change.`,
+    notAmount: (name: string) =>
+      `A deployment changes only variables that hold a fixed amount, such as a time or a size. To deploy ${name}, let a setting of the description give it its value.`,
+    otherAmount: (name: string, usual: string) => `${name} needs an amount of the same kind as ${usual}.`,
     setsReplicas: (name: string, service: string) =>
       `${name} is the number of replicas of ${service}, which a deployment can’t change. Use the fault scale.`,
   },

@@ -1,4 +1,4 @@
-/** The fault `deploy`, which restarts replicas with other settings of their description. */
+/** The fault `deploy`, which restarts replicas with other settings or variables (see `../deployable.ts`). */
 import { message } from '../../languages/message'
 import type { SettingTexts } from '../../descriptions/sections/settings'
 import { duration, textMap } from '../../yaml/field'

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import type { Description } from '../../descriptions/description'
 import { type SettingTexts, settingValue } from '../../descriptions/sections/settings'
 import { servicesUsing } from '../../descriptions/setting-use'
+import { listDeployable } from '../deployable'
 import { faultOf } from '../faults'
 import type { FaultSpec, Plan } from '../plan'
 import { namedServices } from '../../services/names'
@@ -67,11 +68,17 @@ export function controlsOf(plan: Plan, description: Description | null, faults: 
     return { atMs: -agoMs, place: service, by, text, isOwn: false, settings, undo }
   })
   const ofNodes = new Map<string, SettingTexts>()
+  /** A deployment can also change a variable, which each service has its own value for. */
+  const atStart = (node: string, name: string): string => {
+    const service = serviceOf(plan.cluster, node)?.name
+    const having = () => listDeployable(plan, description).filter((one) => one.name === name)
+    return planned[name] ?? having().find((one) => service === undefined || one.service === service)?.value ?? ''
+  }
   const deployed = faults.flatMap(({ spec, nodes, atMs, isUndone, isOwn }) => {
     if (!faultOf(spec.fault).deploys) return []
     const given = spec.values['settings'] as SettingTexts
     const before = (node: string): SettingTexts =>
-      Object.fromEntries(Object.keys(given).map((name) => [name, ofNodes.get(node)?.[name] ?? planned[name]!]))
+      Object.fromEntries(Object.keys(given).map((name) => [name, ofNodes.get(node)?.[name] ?? atStart(node, name)]))
     // The form of a drill doesn't know which nodes a fault will hit.
     const groups = [...Map.groupBy(nodes, (node) => JSON.stringify(before(node))).values()]
     const undo =

@@ -1,4 +1,4 @@
-/** Checks that the fault `deploy` gives only settings that its target uses, with values that the description allows. */
+/** Checks that the fault `deploy` gives only settings and variables that its target uses, with values that the description allows. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { type Description, type Service, servicesOf } from '../../descriptions/description'
@@ -7,8 +7,10 @@ import { faultOf } from '../faults'
 import { candidatesOf } from './processes'
 import { brokenRules } from '../../descriptions/sections/rules'
 import { readSetting, type SettingTexts, valuesOf } from '../../descriptions/sections/settings'
-import { serviceScaledBy, servicesUsing, settingsUsedBy } from '../../descriptions/setting-use'
+import { serviceScaledBy, servicesUsing } from '../../descriptions/setting-use'
 import { has } from '../capabilities'
+import { type Deployable, listDeployable, problemWithAmount } from '../deployable'
+import { variablesOf } from '../sections/env'
 import type { FaultSpec, Plan } from '../plan'
 import { flowMap } from '../../yaml/field'
 import { anyOf, choicesOf, nearestWord } from '../../yaml/nearest'
@@ -66,19 +68,29 @@ function refusalOfTarget({ cluster }: Plan, { target }: Deployment): Refusal | n
 function refusalOfSettings(plan: Plan, spec: Deployment, description: Description): Refusal | null {
   const given = settingsIn(spec)
   const hit = servicesAt(plan, candidatesOf(spec.target, plan.cluster.nodes), description)
-  const used = [...new Set(hit.flatMap((service) => settingsUsedBy(service, description)))]
-  const usable = used.filter((name) => !serviceScaledBy(description, name))
+  const deployable = listDeployable(plan, description)
+  const ofTarget = deployable.filter(({ service }) => hit.some(({ name }) => name === service))
+  const usable = [...new Set(ofTarget.map(({ name }) => name))]
   const refuse = (why: Message, suggestion: string | null): Refusal => ({ key: 'settings', why, suggestion })
   for (const [name, value] of Object.entries(given)) {
     const corrected = (key: string, text: string): string =>
       flowMap(Object.fromEntries(Object.entries(given).map((pair) => (pair[0] === name ? [key, text] : pair))))
     if (!Object.hasOwn(description.settings, name)) {
-      const near = nearestWord(name, Object.keys(description.settings))
+      const having = deployable.filter((one) => one.name === name)
+      if (having.length > 0) {
+        const refusal = refusalOfVariable(hit, having, value)
+        if (refusal) return refusal
+        continue
+      }
+      const variables = variablesOf(description)
+      if (hit.some((service) => Object.hasOwn(variables[service.name] ?? {}, name)))
+        return refuse(say.notAmount(name), null)
+      const near = nearestWord(name, [...Object.keys(description.settings), ...usable])
       return refuse(say.unknown(description.name, name, spec.target.text, usable), near && corrected(near, value))
     }
     const scaled = serviceScaledBy(description, name)
     if (scaled) return refuse(say.setsReplicas(name, scaled.name), null)
-    if (!used.includes(name)) {
+    if (!usable.includes(name)) {
       const users = servicesUsing(description, name)
       const why = say.unused(spec.target.text, name, usable)
       return users.length > 0 ? { key: 'target', why, suggestion: anyOf(users) } : refuse(why, null)
@@ -87,6 +99,19 @@ function refusalOfSettings(plan: Plan, spec: Deployment, description: Descriptio
     if (reading.ok) continue
     const readings = choicesOf(reading.suggestion).map((text) => corrected(name, text))
     return refuse(message.grammar.labelled(name, reading.message), anyOf(readings))
+  }
+  return null
+}
+
+/** @param having the same variable of each service that has it. All services of the target must be among them */
+function refusalOfVariable(hit: readonly Service[], having: readonly Deployable[], value: string): Refusal | null {
+  const { name } = having[0]!
+  for (const service of hit) {
+    const own = having.find((one) => one.service === service.name)
+    if (!own)
+      return { key: 'target', why: say.noVariable(service.name, name), suggestion: anyOf(having.map((one) => one.service)) }
+    const why = problemWithAmount(name, own.value, value)
+    if (why) return { key: 'settings', why, suggestion: null }
   }
   return null
 }

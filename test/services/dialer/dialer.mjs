@@ -1,5 +1,5 @@
 /**
- * Prints one timeout. `/values` returns its timeouts, and `/files` how many starts each of its folders has seen. `/dial` begins to connect to
+ * Prints its timeouts. `/values` returns them, and `/files` how many starts each of its folders has seen. `/dial` begins to connect to
  * the store, `/dialed` says whether that has worked, and `/hang-up` gives it up.
  */
 import { appendFileSync, existsSync, readFileSync } from 'node:fs'
@@ -9,7 +9,7 @@ import { connect } from 'node:net'
 const { PORT, HOST = '127.0.0.1', STORE = '', FOLDERS, PAY_WAIT, STOCK_TIMEOUT_MS } = process.env
 const folders = FOLDERS?.split(' ') ?? []
 for (const folder of folders) appendFileSync(`${folder}/starts`, '.')
-process.stdout.write(`${STOCK_TIMEOUT_MS}\n`)
+process.stdout.write(`${STOCK_TIMEOUT_MS} ${PAY_WAIT}\n`)
 
 let socket
 const routes = {

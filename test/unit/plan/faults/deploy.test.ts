@@ -12,6 +12,8 @@ import { configuredText } from '@shared/plan/faults/configured'
 import { searchFaults } from '@shared/plan/faults/search'
 import { parsePlan } from '@shared/plan/parse'
 import { descriptionFor, noDescriptions } from '@shared/descriptions/in-plan'
+import type { PlaceholderContext } from '@shared/descriptions/texts/placeholders'
+import { controlsOf } from '@shared/plan/templates/drill-controls'
 import { servicesUsing } from '@shared/descriptions/setting-use'
 import { systemsFrom } from '../../../../src-main/applications/loading/read-system'
 import { NodeSettings } from '../../../../src-main/applications/nodes/node-settings'
@@ -26,7 +28,7 @@ services:
   web:
     run: node web.mjs --timeout \${timeout.ms} --pause \${pause}
     replicas: "\${copies}"
-    env: { BANK: "http://\${bank}", POOL: "\${pool}", COPIES: "\${copies}", OLD: "\${old}" }
+    env: { BANK: "http://\${bank}", POOL: "\${pool}", COPIES: "\${copies}", OLD: "\${old}", WAIT_MS: 500, LEVEL: info }
     files: { web.conf: "\${mode}" }
   bank:
     answers: { GET /fee: { json: { fee: "\${fee}" }, delay: "\${bankDelay}" } }
@@ -103,6 +105,11 @@ describe('validation', () => {
     ['web', '{ timeout: 50ms }', 'settings', /pause < timeout/, null],
     ['store', '{ pool: 11 }', 'settings', /size <= 10/, null],
     ['web', 'timeout=2s', 'settings', /needs a map/, '{ timeout: 2s }'],
+    ['web', '{ WAIT_S: 1 }', 'settings', /no setting "WAIT_S".* and WAIT_MS/, '{ WAIT_MS: 1 }'],
+    ['web', '{ WAIT_MS: soon }', 'settings', /same kind as 500/, null],
+    ['web', '{ LEVEL: debug }', 'settings', /only variables that hold a fixed amount/, null],
+    ['web', '{ POOL: 1 }', 'settings', /let a setting/, null],
+    ['bank', '{ WAIT_MS: 1 }', 'target', /bank has no variable WAIT_MS/, 'web'],
     ['web', '{}', 'settings', /empty/, null],
     ['web', '{ timeout: [2s] }', 'settings', /single value/, null],
     ['web', '{ pool: 1, pool: 2 }', 'settings', /twice/, null],
@@ -145,6 +152,32 @@ it('a plan without its description keeps the texts, and the engine refuses what 
   const description = descriptionFor(parsePlan(textOf([]), systems).plan!, systems)!
   const settings = new NodeSettings({ description, home: '.', settings: {} }, () => expect.unreachable())
   expect(() => settings.set('web1', 'd', values)).toThrow(/settings\.mode/)
+})
+
+describe('a variable that is an amount', () => {
+  function planned(entry: string) {
+    const systems = shop()
+    const plan = parsePlan(textOf([entry]), systems).plan!
+    return { plan, description: descriptionFor(plan, systems)! }
+  }
+
+  it('reaches the node beside a setting, and the engine refuses any other variable or value', () => {
+    const { plan, description } = planned(deploy('web', '{ WAIT_MS: 1, pool: 2 }'))
+    const context = { service: description.services[0] } as PlaceholderContext
+    const settings = new NodeSettings({ description, home: '.', settings: {} }, () => context)
+    settings.set('web1', 'd', plan.timeline[0]!.values)
+    expect(settings.nextStart('web1')).toMatchObject({ settings: { pool: '2' }, variables: { WAIT_MS: '1' } })
+    expect(() => settings.set('web1', 'd', { settings: { WAIT_MS: 'soon' } })).toThrow(/same kind/)
+    expect(() => settings.set('web1', 'd', { settings: { LEVEL: 'debug' } })).toThrow(/settings\.LEVEL/)
+  })
+
+  it('is a change that a trainee can roll back', () => {
+    const { plan, description } = planned(deploy('web', '{ WAIT_MS: 1 }'))
+    const begun = { spec: plan.timeline[0]!, nodes: ['web1', 'web2'], atMs: 0, isUndone: false, isOwn: false }
+    expect(controlsOf(plan, description, [begun]).changes).toMatchObject([
+      { settings: [{ name: 'WAIT_MS', from: '500', to: '1' }], undo: [{ settings: { WAIT_MS: '500' } }] },
+    ])
+  })
 })
 
 describe('the planner', () => {
