@@ -4,7 +4,10 @@ import { DialogContent, DialogDescription, DialogOverlay, DialogPortal, DialogRo
 import { computed, nextTick, ref, watch } from 'vue'
 import { inBoth } from '@shared/languages/shipped'
 import { translated } from '@shared/languages/translated'
+import { noDescriptions } from '@shared/descriptions/in-plan'
+import { offersFor } from '@shared/plan/editing/offers'
 import { searchFaults } from '@shared/plan/faults/search'
+import { emptyPlan } from '@shared/plan/templates/new-plan'
 import { localTime } from '@shared/result/words/numbers'
 import { t } from '../i18n'
 import { call } from '../stores/engine'
@@ -84,7 +87,9 @@ const commands = computed((): Command[] => [
 /** Adds a fault to the open plan, or to a new one. */
 function faultCommands(text: string): Command[] {
   const { faults, target } = searchFaults(text)
-  return faults.slice(0, FAULTS_MAX).map((fault) => ({
+  const offers = planner.isOpen ? planner.offers : offersFor(emptyPlan(), noDescriptions)
+  const offered = faults.values().filter(({ fault }) => offers.has(fault))
+  return [...offered.take(FAULTS_MAX)].map((fault) => ({
     name: `${fault.fault}: ${translated(fault.help)}`,
     kind: t.app.palette.fault,
     run() {

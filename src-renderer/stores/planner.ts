@@ -10,8 +10,9 @@ import type { Failure } from '@shared/api/contract'
 import type { OwnPlanText } from '@shared/api/plans'
 import { translated } from '@shared/languages/translated'
 import { applyEdit, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '@shared/yaml/edit'
+import { offersFor } from '@shared/plan/editing/offers'
 import { type PlanPreview, previewOf } from '@shared/plan/editing/preview'
-import { type NewFault, newFault, retargetSameAs } from '@shared/plan/editing/timeline-edit'
+import { idsIn, type NewFault, newFault, retargetSameAs } from '@shared/plan/editing/timeline-edit'
 import { outlineOf } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
 import { emptyPlan } from '@shared/plan/templates/new-plan'
@@ -65,6 +66,9 @@ export const planner = createStore('planner', () => {
   const outline = computed(() => outlineOf(checkedText.value, descriptions.value))
   /** false = the plan sends one request at a time */
   const hasLoad = computed(() => !outline.value?.plan?.callByCall && !outline.value?.plan?.timeouts)
+  /** the ids of the timeline's entries, also of those with errors */
+  const faultIds = computed(() => idsIn(checkedText.value))
+  const offers = computed(() => offersFor(checkedText.value, descriptions.value))
   const isOpen = computed(() => state.value !== null)
   const isChanged = computed(() => isOpen.value && (file.value === null || text.value !== savedText.value))
   const canUndo = computed(() => state.value !== null && undoDepth(state.value) > 0)
@@ -75,12 +79,13 @@ export const planner = createStore('planner', () => {
 
   function check(): void {
     clearTimeout(timer)
+    const formerIds = faultIds.value
     checkedText.value = text.value
+    followRename(formerIds, faultIds.value)
     const { plan, problems: found } = parseCached(text.value)
     problems.value = found
     isValid.value = plan !== null
     if (plan) {
-      followRename(valid.value?.plan.timeline ?? [], plan.timeline)
       if (file.value === null && name.value === valid.value?.plan.title) name.value = plan.title // the name of its file, once it is saved
       valid.value = { plan, preview: previewOf(plan) }
     }
@@ -95,10 +100,9 @@ export const planner = createStore('planner', () => {
   }
 
   /** Keeps a fault selected when it gets another name. */
-  function followRename(before: Plan['timeline'], after: Plan['timeline']): void {
-    const index = before.findIndex(({ id }) => id === selected.value)
-    if (index >= 0 && before.length === after.length && !after.some(({ id }) => id === selected.value))
-      selected.value = after[index]!.id
+  function followRename(before: readonly string[], after: readonly string[]): void {
+    const index = selected.value === null ? -1 : before.indexOf(selected.value)
+    if (index >= 0 && before.length === after.length && !after.includes(before[index]!)) selected.value = after[index]!
   }
 
   /** the transaction that led to `state`, for the editor */
@@ -359,6 +363,8 @@ export const planner = createStore('planner', () => {
       checkedText,
       outline,
       hasLoad,
+      faultIds,
+      offers,
       problems,
       errors,
       valid,

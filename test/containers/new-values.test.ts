@@ -36,14 +36,16 @@ it('the fault deploy gives a container another setting and another variable of i
 title: t
 cluster: { system: ${JSON.stringify(join(import.meta.dirname, '../services/dialer/containers.yaml'))} }
 load: { rate: 10/s }
-phases: { warmup: 1s, baseline: 1s, faults: 4s, recovery: 4s, hold: 1s }
+phases: { warmup: 1s, baseline: 1s, faults: 4s, recovery: 8s, hold: 1s }
 timeline: [{ id: d, at: 0s, for: 3s, fault: deploy, target: web, settings: { stockTimeout: 2s, PAY_WAIT: 7 } }]
 `
   const { stdout, stderr } = await sandbox.run('run', sandbox.file('plan.yaml', plan), '--trust', '--json')
   expect(stdout, stderr).toContain('"COMPLETED"')
   const { run } = JSON.parse(stdout) as Report
   const startsOf = (service: string): string[] =>
-    readFileSync(join(sandbox.data, 'runs', run, 'logs', `${service}.log`), 'utf8').trim().split('\n')
+    readFileSync(join(sandbox.data, 'runs', run, 'logs', `${service}.log`), 'utf8')
+      .trim()
+      .split('\n')
   expect(startsOf('web')).toEqual(['15000 1500', '2000 7', '15000 1500'])
   expect(startsOf('jobs')).toEqual(['undefined undefined']) // the control was neither changed nor restarted
 })

@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Locator, Page } from '@playwright/test'
 import { expectAccessible } from './axe'
-import { expectToFit } from './layout'
+import { cutOff, expectToFit, resize } from './layout'
 import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
 
 /** The editor shows only the lines in view; the draft has all of them. */
@@ -105,6 +105,32 @@ test('the planner says what the hypothesis leaves unchecked, and asks which lead
   await shoot(page, 'planner-uncovered')
   await before.getByRole('button', { name: 'Add an expectation for it' }).click()
   await expect(before.getByRole('listitem')).toHaveCount(0)
+})
+
+test('on services, a fault is added to a full plan, changed, and mended in the form', async ({ lab }) => {
+  const { page } = lab
+  await page.keyboard.press('Control+2')
+  await page.getByRole('button', { name: 'New plan' }).click()
+  await page.getByRole('textbox', { name: 'Plan as YAML' }).fill(`faultline: 1
+title: Shop
+cluster: { system: shop }
+phases: { faults: 60s }
+timeline:
+  - { id: payments-answers-slowly-at-night, at: 56s, for: 4s, fault: latency, latency: 1s, target: orders->payments }
+  - { id: wrong, at: 0s, for: 4s, fault: crash, target: leader }
+`)
+  const run = page.getByRole('button', { name: 'Run', exact: true })
+  await page.getByRole('button', { name: 'Correct wrong' }).click()
+  await page.getByLabel('Kind').selectOption('http-error')
+  await expect(run).toBeEnabled()
+  await page.getByRole('button', { name: 'Add fault' }).click()
+  await page.getByRole('searchbox').fill('kill leader')
+  await page.getByRole('searchbox').press('Enter')
+  await expect(page.locator('[data-fault="crash-1"]')).toBeFocused()
+  await expect(run).toBeEnabled()
+  await resize(lab, 1024, 700)
+  await expect.poll(() => cutOff(page, ['.lane .label', '.lane .name'])).toEqual([])
+  await expectAccessible(page)
 })
 
 /** Drags one element onto the middle of another, as a person does. */

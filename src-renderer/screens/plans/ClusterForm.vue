@@ -74,10 +74,15 @@ const kindOf = (name: string): string => props.fields?.get(SETTINGS + name)?.kin
     :label="fieldName('cluster.nodes')"
     :field="fields?.get('cluster.nodes')"
   />
-  <div v-for="name in settings" :key="name" class="setting">
-    <PlanField :path="SETTINGS + name" :label="name" :field="fields?.get(SETTINGS + name)" />
+  <PlanField
+    v-for="name in settings"
+    :key="name"
+    :path="SETTINGS + name"
+    :label="name"
+    :field="fields?.get(SETTINGS + name)"
+  >
     <span class="soft small">{{ t.systems.kinds[(kindOf(name) || 'text') as 'text'] }}</span>
-  </div>
+  </PlanField>
   <PlanField v-for="{ path, label } in variables" :key="path" :path="path" :label="label" :field="fields?.get(path)" />
   <PlanField
     v-for="path in [...raft, 'cluster.network.latency', 'cluster.network.jitter']"
@@ -91,12 +96,5 @@ const kindOf = (name: string): string => props.fields?.get(SETTINGS + name)?.kin
 <style scoped>
 .wide {
   grid-column: 2;
-}
-
-.setting {
-  display: grid;
-  grid-template-columns: minmax(0, 1fr) 92px;
-  align-items: center;
-  gap: var(--gap-2);
 }
 </style>

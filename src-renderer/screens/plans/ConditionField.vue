@@ -109,11 +109,11 @@ function store(...first: ((text: string) => EditResult)[]): void {
 <style scoped>
 .condition {
   gap: 4px var(--gap-2);
+  min-width: 0;
 }
 
 select:first-child {
-  flex: 1 1 100px;
-  max-width: 170px;
+  max-width: 100%;
 }
 
 .relation {

@@ -52,7 +52,7 @@ const good = computed(() => {
 </script>
 
 <template>
-  <div v-if="scopes.length > 1" class="scopes flexible gap-2">
+  <div v-if="scopes.length > 1" class="scopes flexible wrap gap-1">
     <select v-if="meaning?.narrowedBy.includes('link')" v-model="link" :aria-label="t.plans.countedLink">
       <option v-for="one in links" :key="one">{{ one }}</option>
     </select>
@@ -72,12 +72,13 @@ const good = computed(() => {
 
 <style scoped>
 select {
-  min-width: 0;
+  max-width: 100%;
 }
 
 .scopes,
 p {
   flex-basis: 100%;
+  min-width: 0;
   line-height: 16px;
 }
 </style>

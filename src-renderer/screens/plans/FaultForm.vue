@@ -3,9 +3,11 @@
 import { computed, ref, useTemplateRef, watch } from 'vue'
 import { translated } from '@shared/languages/translated'
 import { asYaml, setValue, valueAt } from '@shared/yaml/edit'
+import { has } from '@shared/plan/capabilities'
 import { roundTripIn } from '@shared/plan/editing/preview'
-import { retargetSameAs, withRoom } from '@shared/plan/editing/timeline-edit'
+import { changedFault, retargetSameAs, withRoom } from '@shared/plan/editing/timeline-edit'
 import { findFault } from '@shared/plan/faults'
+import { catalogue } from '@shared/plan/faults/catalogue'
 import { entryFields } from '@shared/plan/sections/timeline'
 import { duration } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
@@ -15,24 +17,47 @@ import ConditionField from './ConditionField.vue'
 import FaultList from './FaultList.vue'
 import FaultTarget from './FaultTarget.vue'
 import PlanField from './PlanField.vue'
+import ProblemText from './ProblemText.vue'
 import SearchButton from './SearchButton.vue'
 
-/**
- * Position in the last valid plan; -1 if the text has errors and another number of faults, because the position can be
- * another fault's.
- */
-const index = computed(() => {
-  const ids = planner.valid?.plan.timeline.map(({ id }) => id) ?? []
-  const isInText = (i: number): boolean => valueAt(planner.checkedText, `timeline[${i}]`) !== null
-  return planner.isValid || (isInText(ids.length - 1) && !isInText(ids.length))
-    ? ids.indexOf(planner.selected ?? '')
-    : -1
-})
-const entry = computed(() => planner.valid?.plan.timeline[index.value] ?? null)
+/** The form reads the text and not the last valid plan, so that it can mend an entry with errors. */
+const index = computed(() => (planner.selected === null ? -1 : planner.faultIds.indexOf(planner.selected)))
 const path = computed(() => `timeline[${index.value}]`)
-const fault = computed(() => findFault(entry.value?.fault))
-const hasTarget = computed(() => fault.value?.targets === 'nodes' || fault.value?.targets === 'nodes or links')
-const isTimed = computed(() => entry.value?.when === null)
+const read = (key: string): string | null => valueAt(planner.checkedText, `${path.value}.${key}`)
+const id = computed(() =>
+  index.value >= 0 && valueAt(planner.checkedText, path.value) !== null ? planner.selected : null,
+)
+const plan = computed(() => planner.outline?.plan ?? null)
+/** absent while it has errors */
+const entry = computed(() => plan.value?.timeline.find((one) => one.id === id.value))
+const fault = computed(() => findFault(entry.value?.fault ?? read('fault')))
+const isOnServices = computed(() => plan.value !== null && has(plan.value, 'services'))
+const hasTarget = computed(
+  () =>
+    ['nodes', 'nodes or links'].includes(fault.value?.targets ?? '') ||
+    (fault.value?.addsReplicas && isOnServices.value),
+)
+const isTimed = computed(() => read('when') === null)
+
+const offered = computed(() => catalogue().flatMap(({ fault: kind }) => (planner.offers.has(kind) ? kind : [])))
+const kinds = computed(() => [...new Set([...offered.value, fault.value?.kind ?? ''])])
+const problemOfKind = computed(() => planner.problems.find((one) => one.path === `${path.value}.fault`))
+/** The entries with errors. One that was never valid has no bar to select. */
+const wrong = computed(() =>
+  planner.faultIds.filter((_, i) => planner.errors.some((one) => one.path.startsWith(`timeline[${i}].`))),
+)
+
+function changeKind({ target }: Event): void {
+  const select = target as HTMLSelectElement
+  if (!planner.edit(changedFault(path.value, select.value, descriptions.value))) select.value = fault.value?.kind ?? ''
+}
+
+/** What can be deployed to the target, as values of `settings`. */
+const deployable = computed(() => {
+  const target = read('target') ?? ''
+  const own = fault.value?.deploys ? [...planner.offers.entries(fault.value.kind, { target })] : []
+  return own.length > 0 ? own.map((values) => values['settings']!) : undefined
+})
 
 /** the text with what is being typed into a field; null = nothing is */
 const typing = ref<string | null>(null)
@@ -49,60 +74,75 @@ const effect = computed(() => {
 const room = () => [withRoom(descriptions.value)]
 
 /** Expectations and other faults that name this one follow its new name. */
-const renamed = (id: string) => [
-  ...planner.expectationsAbout(entry.value!.id).map((at) => (text: string) => setValue(text, `${at}.fault`, id)),
-  ...retargetSameAs(planner.text, entry.value!.id, asYaml(`same as ${id}`)),
+const renamed = (next: string) => [
+  ...planner.expectationsAbout(id.value!).map((at) => (text: string) => setValue(text, `${at}.fault`, next)),
+  ...retargetSameAs(planner.text, id.value!, asYaml(`same as ${next}`)),
 ]
 
 const list = useTemplateRef('list')
 defineExpose({ focusSearch: () => list.value?.focus() })
 
 function remove(): void {
-  if (planner.removeFault(path.value, entry.value!.id)) planner.selected = null
+  if (planner.removeFault(path.value, id.value!)) planner.selected = null
 }
 </script>
 
 <template>
-  <form v-if="entry && fault" class="fault" @submit.prevent>
+  <form v-if="id !== null" class="fault" @submit.prevent>
     <header class="in-line gap-3">
-      <h2>{{ entry.id }}</h2>
-      <p class="grow soft">{{ translated(fault.help) }}</p>
+      <h2 class="grow">{{ id }}</h2>
       <button type="button" class="action" @click="remove">{{ t.plans.remove }}</button>
     </header>
-    <p v-if="fault.caution" class="soft small">{{ fault.caution }}.</p>
+    <p v-if="fault" class="soft">{{ translated(fault.help) }}</p>
+    <p v-if="fault?.caution" class="soft small">{{ fault.caution }}.</p>
     <div class="columns flexible wrap gap-4">
-      <FaultTarget v-if="planner.valid && hasTarget" :index="index" :fault="fault" :plan="planner.valid.plan" />
-      <div class="fields in-column gap-2">
+      <FaultTarget v-if="plan && fault && hasTarget" :index="index" :fault="fault" :plan="plan" />
+      <div class="fields plan-fields">
+        <div class="plan-field">
+          <label class="soft" for="fault-kind">{{ t.plans.kind }}</label>
+          <select id="fault-kind" :value="fault?.kind ?? ''" @change="changeKind">
+            <option v-for="kind in kinds" :key="kind">{{ kind }}</option>
+          </select>
+          <ProblemText v-if="problemOfKind" class="beside" :problem="problemOfKind" />
+        </div>
         <PlanField :path="`${path}.id`" :label="t.plans.name" :field="entryFields.id" :also="renamed" />
         <PlanField v-if="isTimed" :path="`${path}.at`" :label="t.plans.at" :field="entryFields.at" :also="room" />
         <ConditionField v-else subject="when" :path="`${path}.when`" />
         <PlanField :path="`${path}.for`" :label="t.plans.for" :field="entryFields.for" :also="room">
-          <SearchButton :fault="entry.id" name="for" :field="entryFields.for" :value="entry.forMs" />
+          <SearchButton :fault="id" name="for" :field="entryFields.for" :value="entry?.forMs" />
         </PlanField>
         <PlanField :path="`${path}.repeat`" :label="t.plans.repeat" :field="entryFields.repeat" :also="room" />
         <PlanField
-          v-if="valueAt(planner.checkedText, `${path}.repeat`) !== null"
+          v-if="read('repeat') !== null || read('every') !== null"
           :path="`${path}.every`"
           :label="t.plans.every"
           :field="entryFields.every"
           :also="room"
         />
         <PlanField
-          v-for="(field, name) in fault.parameters"
+          v-for="(field, name) in fault?.parameters"
           :key="name"
           :path="`${path}.${name}`"
           :label="name"
           :field="field"
+          :suggestions="field.kind === 'map' ? deployable : undefined"
           @typing="typing = $event"
         >
-          <SearchButton :fault="entry.id" :name="name" :field="field" :value="entry.values[name]" />
+          <SearchButton :fault="id" :name="name" :field="field" :value="entry?.values[name]" />
         </PlanField>
         <p v-if="effect" class="effect" role="status">{{ effect }}</p>
       </div>
     </div>
   </form>
-  <FaultList v-else-if="planner.isValid" ref="list" />
-  <p v-else class="soft">{{ t.plans.correctFirst }}</p>
+  <div v-else class="in-column gap-2">
+    <p v-if="wrong.length > 0" class="flexible wrap gap-2">
+      <button v-for="one in wrong" :key="one" type="button" class="action" @click="planner.selected = one">
+        {{ t.plans.correct(one) }}
+      </button>
+    </p>
+    <FaultList v-if="offered.length > 0" ref="list" />
+    <p v-else class="soft">{{ t.plans.correctFirst }}</p>
+  </div>
 </template>
 
 <style scoped>
@@ -111,11 +151,16 @@ function remove(): void {
 }
 
 .fields {
-  flex: 1 1 260px;
+  flex: 1 1 200px;
+  min-width: 0;
+}
+
+.beside {
+  grid-column: 2;
 }
 
 .effect {
-  padding-left: calc(132px + var(--gap-2));
+  grid-column: 2;
   font-weight: 600;
 }
 </style>

@@ -1,9 +1,8 @@
-<!-- Every fault, found by what people call it. A click or Enter adds one after the last, and a drag adds it where it is dropped on the timeline. -->
+<!-- Every fault that the system can have, found by what people call it. A click or Enter adds one after the last, and a drag adds it where it is dropped on the timeline. -->
 <script setup lang="ts">
 import { computed, nextTick, onBeforeUnmount, ref, useTemplateRef } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { capabilitiesOf, has, lacking, USUAL_CAPABILITIES } from '@shared/plan/capabilities'
-import { faultOf } from '@shared/plan/faults'
+import { has } from '@shared/plan/capabilities'
 import type { CatalogueFault } from '@shared/plan/faults/catalogue'
 import { searchFaults } from '@shared/plan/faults/search'
 import { t } from '../../i18n'
@@ -18,9 +17,7 @@ const hint = computed(() =>
 )
 const found = computed(() => {
   const { faults, target } = searchFaults(search.value)
-  const own = planner.valid ? capabilitiesOf(planner.valid.plan) : USUAL_CAPABILITIES
-  const isPossible = (fault: string): boolean => lacking(own, faultOf(fault).needs) === null
-  return { faults: faults.filter(({ fault }) => isPossible(fault)), target }
+  return { faults: faults.filter(({ fault }) => planner.offers.has(fault)), target }
 })
 
 /** Adds a fault, and moves the focus to its bar, where the arrow keys move it. */
@@ -124,7 +121,7 @@ defineExpose({ focus: () => field.value?.focus() })
 
 li button {
   display: grid;
-  grid-template-columns: 18px 108px minmax(0, 1fr);
+  grid-template-columns: 18px 120px minmax(0, 1fr);
   align-items: baseline;
   gap: var(--gap-2);
   width: 100%;

@@ -3,12 +3,14 @@
 import { computed } from 'vue'
 import { has } from '@shared/plan/capabilities'
 import { rolesOf, targetsOf } from '@shared/plan/editing/assist'
-import { removeValue, setValue, valueAt } from '@shared/yaml/edit'
+import { withTarget } from '@shared/plan/editing/fitting'
+import { asYaml, valueAt } from '@shared/yaml/edit'
 import type { Fault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { entryTarget } from '@shared/plan/sections/entry'
 import { CURRENT_LEADER } from '@shared/plan/targets/targets'
 import { t } from '../../i18n'
+import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
 import PlanField from './PlanField.vue'
 import TargetGraph from './TargetGraph.vue'
@@ -21,23 +23,26 @@ const pathOf = (key: string): string => `timeline[${props.index}].${key}`
 const read = (key: string): string => valueAt(planner.checkedText, pathOf(key))?.replace(/^["']|["']$/g, '') ?? ''
 const target = computed(() => read('target').replace(/\s*(<?->)\s*/, '$1'))
 const isGraph = computed(() => has(props.plan, 'services'))
-const earlier = computed(() => props.plan.timeline.slice(0, props.index).map(({ id }) => `same as ${id}`))
-const choices = computed(() => [...rolesOf(props.plan), ...earlier.value.slice(-2)])
-
-const chooseTarget = (next: string): void => void planner.edit((text) => setValue(text, pathOf('target'), next))
-
+const earlier = computed(() => planner.faultIds.slice(0, props.index).map((id) => `same as ${id}`))
 /** The graph shows the users' links, so a choice there also says whether the fault is on them. */
-function chooseOnGraph(next: string, isOnUsers = false): void {
-  planner.edit(
-    (text) => setValue(text, pathOf('target'), next),
-    (text) => (isOnUsers ? setValue(text, pathOf('path'), 'client') : removeValue(text, pathOf('path'))),
+const pathFor = (isOnUsers: boolean) => (!isGraph.value ? undefined : isOnUsers ? 'client' : null)
+
+/** Whether the fault can have this target in the system. */
+const canHit = (next: string, isOnUsers = false): boolean =>
+  planner.offers.has(props.fault.kind, { target: asYaml(next), ...(isOnUsers && { path: 'client' }) })
+
+const choices = computed(() => [...rolesOf(props.plan).filter((role) => canHit(role)), ...earlier.value.slice(-2)])
+
+function choose(next: string, isOnUsers = false): void {
+  planner.change(
+    withTarget(planner.text, `timeline[${props.index}]`, asYaml(next), descriptions.value, pathFor(isOnUsers)),
   )
 }
 
 const picture = computed(() =>
   isGraph.value
-    ? { is: TargetGraph, own: { isOnUsers: read('path') === 'client' }, choose: chooseOnGraph }
-    : { is: TargetRing, own: {}, choose: chooseTarget },
+    ? { is: TargetGraph, own: { isOnUsers: read('path') === 'client', canHit } }
+    : { is: TargetRing, own: {} },
 )
 </script>
 
@@ -49,14 +54,14 @@ const picture = computed(() =>
       :field="entryTarget"
       :suggestions="[...targetsOf(plan), ...earlier]"
     />
-    <component :is="picture.is" v-bind="{ target, fault, plan, ...picture.own }" @choose="picture.choose">
+    <component :is="picture.is" v-bind="{ target, fault, plan, ...picture.own }" @choose="choose">
       <button
         v-for="choice in choices"
         :key="choice"
         type="button"
         class="choice"
         :aria-pressed="(target === CURRENT_LEADER ? 'leader' : target) === choice"
-        @click="picture.choose(choice)"
+        @click="choose(choice)"
       >
         {{ choice }}
       </button>
@@ -74,7 +79,7 @@ const picture = computed(() =>
   width: 190px;
 }
 
-.ring :deep(.plan-field) {
-  grid-template-columns: 44px minmax(0, 1fr);
+.target :deep(.plan-field) {
+  grid-template-columns: auto minmax(0, 1fr);
 }
 </style>

@@ -20,10 +20,10 @@ function store(name: string, event: Event): void {
 </script>
 
 <template>
-  <div class="in-column gap-2" role="group" :aria-label="t.plans.mix">
+  <div class="plan-fields" role="group" :aria-label="t.plans.mix">
     <h2>{{ t.plans.mix }}</h2>
     <label v-for="(weight, name) in mix" :key="name" class="plan-field">
-      <span class="cut-off soft">{{ name }}</span>
+      <span class="name soft">{{ name }}</span>
       <span class="in-row gap-2">
         <input type="number" min="0" :value="weight" :aria-label="name" @change="store(name, $event)" />
         <span class="soft">{{ roughShare(total === 0 ? null : weight / total) }}</span>
@@ -34,6 +34,10 @@ function store(name: string, event: Event): void {
 </template>
 
 <style scoped>
+.name {
+  overflow-wrap: anywhere;
+}
+
 .plan-field input {
   width: 80px;
 }

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, useTemplateRef, watchEffect } from 'vue'
+import { isSeq } from 'yaml'
 import { has } from '@shared/plan/capabilities'
 import { NO_FINDING } from '@shared/plan/templates/call-by-call'
 import { NO_FLAG } from '@shared/plan/templates/timeouts'
@@ -40,9 +41,13 @@ const pathsOf = (group: keyof typeof GROUPS): string[] =>
   GROUPS[group].filter((path) => !isNamed.value || !['load.keys', 'load.valueSize'].includes(path))
 const shownIn = (group: keyof typeof GROUPS): string[] =>
   pathsOf(group).filter((path) => !isList(path) && !isList(path.split('.')[0]!))
-const expectations = computed(() => planner.valid?.plan.expect.map((_, i) => `expect[${i}]`) ?? [])
-const guards = computed(() => planner.valid?.plan.guards.map((_, i) => `guards[${i}]`) ?? [])
-const slos = computed(() => planner.valid?.plan.slos.map((_, i) => `slos[${i}]`) ?? [])
+/** Returns the paths of a list's items, also of those with errors. */
+const itemsOf = (key: string) =>
+  computed(() => {
+    const list = planner.outline?.document.get(key)
+    return isSeq(list) ? list.items.map((_, i) => `${key}[${i}]`) : []
+  })
+const [expectations, guards, slos] = [itemsOf('expect'), itemsOf('guards'), itemsOf('slos')]
 /** A plan without a load has no timeline or phases, and so no guards and objectives. */
 const hasLoad = computed(() => planner.hasLoad)
 const tabNames = computed(() =>
@@ -77,12 +82,12 @@ defineExpose({
       <TabsTrigger v-for="name in tabNames" :key="name" :value="name" class="tab">{{ tabName(name) }}</TabsTrigger>
     </TabsList>
     <TabsContent value="fault" class="content"><FaultForm ref="faults" /></TabsContent>
-    <TabsContent value="cluster" class="content fields in-column gap-2"><ClusterForm :fields="fields" /></TabsContent>
+    <TabsContent value="cluster" class="content plan-fields"><ClusterForm :fields="fields" /></TabsContent>
     <TabsContent
       v-for="group in ['load', 'phases', 'calls', 'timeouts'] as const"
       :key="group"
       :value="group"
-      class="content fields in-column gap-2"
+      class="content plan-fields"
     >
       <PlanField
         v-for="path in shownIn(group)"
@@ -172,10 +177,6 @@ defineExpose({
   min-height: 0;
   overflow-y: auto;
   padding: var(--gap-3) 4px; /* for the outline of the focus */
-}
-
-.fields {
-  max-width: 460px;
 }
 
 li {

@@ -7,6 +7,7 @@ import { duration, moment } from '@shared/result/words/numbers'
 import { GUTTER_PX, useTimeAxis } from '../../charts/axis'
 import { t } from '../../i18n'
 import FamilyGlyph from '../../parts/FamilyGlyph.vue'
+import { textPx } from './labels'
 import { snapped, STEP_MS } from './newFault'
 
 const props = defineProps<{
@@ -56,6 +57,25 @@ function phaseName({ phase, fromMs, toMs }: PlanPreview['phases'][number]): stri
     ? grammar.noted(name, texts.recovering.atMost(duration(toMs - fromMs)))
     : name
 }
+
+/** The glyph, the border and the padding of a bar. */
+const BAR_CHROME_PX = 30
+const GAP_PX = 6
+const spanPx = (fromMs: number, toMs: number): number => axis.x(toMs) - axis.x(fromMs)
+const textOf = (bar: FaultBar): string => `${[bar.fault, bar.size].join(' ').trim()} · ${bar.target}`
+const fitsInside = (bar: FaultBar, fromMs: number, toMs: number): boolean =>
+  textPx(textOf(bar), '--text-tiny') + BAR_CHROME_PX <= spanPx(fromMs, toMs)
+
+/** The label of bars that are too short for it: after them, or before them if only that side has room. */
+const outside = computed(() => {
+  const [first, last] = [shown.value[0], shown.value.at(-1)]
+  if (!first || !last || shown.value.every(({ bar, fromMs, toMs }) => fitsInside(bar, fromMs, toMs))) return null
+  const text = [...new Set(shown.value.map(({ bar }) => textOf(bar)))].join(', ')
+  const [beforePx, afterPx] = [spanPx(axis.fromMs, first.fromMs) - GAP_PX, spanPx(last.toMs, axis.toMs) - GAP_PX]
+  const isAfter = afterPx >= Math.min(beforePx, textPx(text, '--text-tiny'))
+  const [side, roomPx] = isAfter ? ['left', afterPx] : ['right', beforePx]
+  return { text, style: { [side]: `${axis.plotPx - roomPx}px`, maxWidth: `${Math.max(0, roomPx)}px` } }
+})
 
 function barLabel(bar: FaultBar, fromMs: number, toMs: number): string {
   if (bar.when !== null) return t.plans.barWhen(bar.fault, bar.target, bar.when)
@@ -127,7 +147,7 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
 
 <template>
   <div class="lane" :class="{ selected }">
-    <span class="name cut-off soft small">{{ title }}</span>
+    <span class="name cut-off soft small" :title="title">{{ title }}</span>
     <div class="plot" :style="{ left: `${GUTTER_PX}px`, width: `${axis.plotPx}px` }">
       <template v-if="!bars">
         <span
@@ -135,7 +155,10 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
           :key="phase.phase"
           :class="['phase', { open: isOpen && phase.phase === 'recovery' }]"
           :style="{ left: left(phase.fromMs), width: width(phase.fromMs, phase.toMs) }"
-          >{{ phaseName(phase) }}</span
+          :title="phaseName(phase)"
+          >{{
+            textPx(phaseName(phase), '--text-tiny') + 10 <= spanPx(phase.fromMs, phase.toMs) ? phaseName(phase) : ''
+          }}</span
         >
       </template>
       <div
@@ -154,8 +177,8 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
         @pointercancel="drag = null"
         @keydown="pressKey($event, bar, 'bar')"
       >
-        <FamilyGlyph :family="bar.family" :size="12" />
-        <span class="cut-off">{{ bar.fault }} {{ bar.size }} · {{ bar.target }}</span>
+        <FamilyGlyph v-if="spanPx(fromMs, toMs) >= 24" class="rigid" :family="bar.family" :size="12" />
+        <span v-if="fitsInside(bar, fromMs, toMs)" class="label">{{ textOf(bar) }}</span>
         <span
           v-for="grip in bar.canResize ? (['start', 'end'] as const) : []"
           :key="grip"
@@ -174,6 +197,9 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
         />
         <output v-if="drag?.id === bar.id" class="value">{{ moment(fromMs) }} – {{ moment(toMs) }}</output>
       </div>
+      <span v-if="outside" class="label outside cut-off" :style="outside.style" aria-hidden="true">{{
+        outside.text
+      }}</span>
     </div>
   </div>
 </template>
@@ -186,8 +212,8 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
 
 .name {
   position: absolute;
-  left: 0;
-  width: 144px;
+  left: calc(0px - var(--wider));
+  width: calc(144px + var(--wider));
   line-height: 26px;
 }
 
@@ -210,7 +236,7 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
   align-items: center;
   gap: 4px;
   height: 20px;
-  padding: 0 8px;
+  padding: 0 4px;
   overflow: hidden;
   border-radius: 3px;
   font-size: var(--text-tiny);
@@ -219,7 +245,6 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
 
 .phase {
   display: block;
-  text-overflow: ellipsis;
   line-height: 20px;
   border-left: 2px solid var(--ground);
   background: var(--raised);
@@ -233,6 +258,12 @@ function pressKey(event: KeyboardEvent, bar: FaultBar, grip: Grip): void {
   color: var(--text);
   cursor: grab;
   touch-action: none;
+}
+
+.outside {
+  position: absolute;
+  font-size: var(--text-tiny);
+  line-height: 26px;
 }
 
 .open {

@@ -7,11 +7,13 @@ import { computed, nextTick, ref, useTemplateRef } from 'vue'
 import type { FaultBar } from '@shared/plan/editing/preview'
 import { movedFault } from '@shared/plan/editing/timeline-edit'
 import { moment } from '@shared/result/words/numbers'
+import { GUTTER_PX } from '../../charts/axis'
 import TimeStack from '../../charts/TimeStack.vue'
 import { t } from '../../i18n'
 import { descriptions } from '../../stores/descriptions'
 import { planner } from '../../stores/planner'
 import DropLane from './DropLane.vue'
+import { textPx } from './labels'
 import PlanLane from './PlanLane.vue'
 
 const preview = computed(() => planner.valid?.preview ?? null)
@@ -25,6 +27,13 @@ const lanes = computed(() => {
     entries.get(bar.entry)!.push(bar)
   }
   return [...entries].map(([entry, bars]) => ({ entry, bars, content: JSON.stringify(bars) + phases }))
+})
+
+const WIDER_PX_MAX = 160
+/** Long names get more room than the gutter of the time axis has. */
+const widerPx = computed(() => {
+  const longestPx = Math.max(0, ...lanes.value.map(({ entry }) => textPx(entry, '--text-small', 600)))
+  return Math.min(WIDER_PX_MAX, Math.max(0, longestPx + 10 - GUTTER_PX))
 })
 
 /** Times that a dragged bar snaps to: borders of phases, and ends of other bars. */
@@ -60,7 +69,13 @@ async function remove(bar: FaultBar): Promise<void> {
 </script>
 
 <template>
-  <div v-if="preview" ref="area" class="lanes" :class="{ stale: !planner.isValid }">
+  <div
+    v-if="preview"
+    ref="area"
+    class="lanes"
+    :class="{ stale: !planner.isValid }"
+    :style="{ '--wider': `${widerPx}px` }"
+  >
     <TimeStack :from-ms="0" :to-ms="preview.durationMs">
       <div class="phases" aria-hidden="true">
         <PlanLane :title="t.plans.phases" :phases="preview.phases" :is-open="preview.expectedMs !== null" />
@@ -100,10 +115,13 @@ async function remove(bar: FaultBar): Promise<void> {
 <style scoped>
 .lanes {
   position: relative;
+  padding-left: var(--wider);
 }
 
 .faults {
   max-height: 240px;
+  margin-left: calc(0px - var(--wider));
+  padding-left: var(--wider);
   overflow-y: auto;
 }
 

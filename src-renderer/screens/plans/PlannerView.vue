@@ -26,10 +26,7 @@ watch(
   (id) => {
     if (id === null) return
     tab.value = 'fault'
-    const start = startOf(
-      planner.text,
-      `timeline[${planner.valid?.plan.timeline.findIndex((entry) => entry.id === id)}]`,
-    )
+    const start = startOf(planner.text, `timeline[${planner.faultIds.indexOf(id)}]`)
     if (start !== null) text.value?.reveal(start)
   },
 )

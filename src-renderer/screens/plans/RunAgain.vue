@@ -38,7 +38,7 @@ function close(): void {
 
 <template>
   <DialogBox :open="true" :title="t.plans.runAgain" :text="title" @update:open="close">
-    <div class="fields in-column gap-2">
+    <div class="fields plan-fields">
       <ClusterForm :fields="fields" />
       <PlanField v-for="path in paths" :key="path" :path="path" :label="fieldName(path)" :field="fields?.get(path)" />
     </div>

@@ -2,7 +2,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Fault } from '@shared/plan/faults'
-import { defaultsOf, maySpeak, protocolsOf } from '@shared/plan/faults/call-hook'
 import type { Plan } from '@shared/plan/plan'
 import { entryServices } from '@shared/plan/topology/services'
 import { USERS } from '@shared/result/maps/call-layers'
@@ -11,7 +10,13 @@ import { t } from '../../i18n'
 import type { MapPlace } from '../live/placeMenu'
 import ServiceMap from '../live/ServiceMap.vue'
 
-const props = defineProps<{ target: string; isOnUsers: boolean; fault: Fault; plan: Plan }>()
+const props = defineProps<{
+  target: string
+  isOnUsers: boolean
+  fault: Fault
+  plan: Plan
+  canHit: (target: string, isOnUsers: boolean) => boolean
+}>()
 const emit = defineEmits<{ choose: [target: string, isOnUsers: boolean] }>()
 
 const graph = computed(() => {
@@ -47,13 +52,9 @@ const directions = computed(() => {
 
 const choose = (target: string, isOnUsers = false): void => emit('choose', target, isOnUsers)
 
-function isOffered(at: MapPlace): boolean {
-  if ('node' in at) return true
-  if (at.from === USERS) return 'path' in props.fault.parameters
-  const { targets, hook } = props.fault
-  const canAct = !hook || maySpeak(serviceOf(at.to)!.speaks, protocolsOf(hook, defaultsOf(props.fault)))
-  return targets === 'nodes or links' && canAct
-}
+/** Returns the target for a place, and whether it is on the users' link. */
+const targetAt = (at: MapPlace): [string, boolean] =>
+  'node' in at ? [at.node, false] : at.from === USERS ? [at.to, true] : [`${at.from}->${at.to}`, false]
 
 function isChosen(at: MapPlace): boolean {
   if ('node' in at) return !props.isOnUsers && props.target === at.node
@@ -62,9 +63,8 @@ function isChosen(at: MapPlace): boolean {
 }
 
 function buttonOf(at: MapPlace, name: string): Record<string, unknown> {
-  if (!isOffered(at)) return {}
-  const onClick = (): void =>
-    'node' in at ? choose(at.node) : at.from === USERS ? choose(at.to, true) : choose(`${at.from}->${at.to}`)
+  if (!props.canHit(...targetAt(at))) return {}
+  const onClick = (): void => choose(...targetAt(at))
   const onKeydown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' && event.key !== ' ') return
     event.preventDefault()

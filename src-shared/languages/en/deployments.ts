@@ -9,7 +9,8 @@ export const deployments = {
   everyday: ['bad deployment', 'wrong setting'],
   caution:
     'Only for processes and containers that Faultline starts. A container is created anew, and keeps only its volumes. A node that never gets ready stops the rollout. A config file that contains the setting is written again',
-  settings: 'other values for settings of the description, or for variables of the service that are amounts, e.g. { timeout: 100ms }',
+  settings:
+    'other values for settings of the description, or for variables of the service that are amounts, e.g. { timeout: 100ms }',
   map: {
     notMap: (what: string) => `This needs a map of names and values, not ${what}.`,
     empty: 'This map is empty. Add a name and its value.',

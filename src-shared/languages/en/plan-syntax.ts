@@ -76,6 +76,8 @@ export const planSyntax = {
     notMap: (steps: string) => `${steps} is not a map.`,
     invalidPlan: 'The plan is not valid.',
     cannotInject: (fault: string) => `${fault} can't be injected.`,
+    notOffered: (fault: string) => `This system has no valid target for ${fault}.`,
+    noPlace: (fault: string, reason: string) => `${fault} doesn’t fit into this plan: ${reason}`,
   },
 
   set: {

@@ -71,6 +71,8 @@ export const planSyntax: typeof en.planSyntax = {
     notMap: (steps) => `${steps} 不是映射。`,
     invalidPlan: '计划无效。',
     cannotInject: (fault) => `${fault} 无法注入。`,
+    notOffered: (fault) => `这个系统没有适用于 ${fault} 的目标。`,
+    noPlace: (fault, reason) => `${fault} 无法加入这个计划：${reason}`,
   },
 
   set: {

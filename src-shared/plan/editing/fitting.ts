@@ -1,15 +1,12 @@
-/** Keeps a plan valid when a person gives it another system, or adds a fault without choosing a target. */
-import { servicesOf } from '../../descriptions/description'
-import { descriptionFor, type Systems } from '../../descriptions/in-plan'
-import { settingsUsedBy } from '../../descriptions/setting-use'
+/** Keeps a plan valid when a person gives it another system, or gives a fault another target. */
+import type { Systems } from '../../descriptions/in-plan'
 import { has } from '../capabilities'
 import { findFault } from '../faults'
 import { outlineOf, parsePlan } from '../parse'
 import { type Plan, SYSTEMS } from '../plan'
-import { flowMap } from '../../yaml/field'
-import { namedServices } from '../../services/names'
-import { linkNames, SERVICES_RATE_PER_S } from '../topology/services'
+import { SERVICES_RATE_PER_S } from '../topology/services'
 import { addItem, applyEdits, asYaml, type EditResult, removeValue, setValue, valueAt } from '../../yaml/edit'
+import { corrected, type EntryValues, errorsIn, offersFor, valuesAt } from './offers'
 
 type Edit = (text: string) => EditResult
 const without =
@@ -63,7 +60,7 @@ function loadEdits(before: Plan, after: Plan): Edit[] {
 function withoutMisfits(text: string, systems: Systems): string {
   let now = text
   for (let step = 0; step < STEPS_MAX; step++) {
-    const paths = errorPaths(now, systems)
+    const paths = errorsIn(now, systems).map(({ path }) => path)
     const part = paths.map((path) => REMOVABLE.exec(path)?.[0]).find((found) => found !== undefined)
     if (part === undefined) break
     const moved = paths.includes(`${part}.target`) ? withFittingTarget(now, part, systems) : now
@@ -75,49 +72,55 @@ function withoutMisfits(text: string, systems: Systems): string {
 }
 
 /**
- * Returns the plan with the first target that an entry of the timeline accepts; unchanged if there is none. A deployment
- * also gets a setting that this target uses, unless its own settings fit.
+ * Returns the plan with the first target that an entry of the timeline accepts; unchanged if there is none. Its
+ * parameters stay if they fit there.
  */
 export function withFittingTarget(text: string, entry: string, systems: Systems): string {
-  const plan = outlineOf(text, systems)?.plan
-  const targets = findFault(valueAt(text, `${entry}.fault`))?.targets
-  if (!plan) return text
-  const isDeployment = valueAt(text, `${entry}.settings`) !== null
-  const choices: Record<string, string>[] = [
-    ...usualTargets(plan, targets === 'nodes or links').map((target) => ({ target })),
-    ...(isDeployment ? usualDeployments(plan, systems) : []),
-  ]
-  for (const values of choices) {
-    const changed = applyEdits(
-      text,
-      Object.entries(values).map(
-        ([key, value]) =>
-          (now) =>
-            setValue(now, `${entry}.${key}`, value),
-      ),
-    )
-    if (!errorPaths(changed, systems).some((path) => path.startsWith(`${entry}.`))) return changed
+  const fault = findFault(valueAt(text, `${entry}.fault`))
+  return (fault && fitEntry(text, entry, offersFor(text, systems).entries(fault.kind), systems)) ?? text
+}
+
+/**
+ * Returns the plan with a target that a person has chosen. Parameters that don't fit there are replaced. If none fit,
+ * only the target changes, so that its field says what is wrong.
+ *
+ * @param path of the fault; null = none; absent = it stays
+ */
+export function withTarget(
+  text: string,
+  entry: string,
+  target: string,
+  systems: Systems,
+  path?: 'client' | null,
+): string {
+  const placed = withValues(text, entry, { target, ...(path !== undefined && { path }) })
+  const fault = findFault(valueAt(text, `${entry}.fault`))
+  const offered = fault ? offersFor(text, systems).entries(fault.kind, valuesAt(placed, entry, ['target', 'path'])) : []
+  return fitEntry(placed, entry, offered, systems, errorsIn(text, systems)) ?? placed
+}
+
+function fitEntry(
+  text: string,
+  entry: string,
+  offered: Iterable<EntryValues>,
+  systems: Systems,
+  former = errorsIn(text, systems),
+): string | null {
+  for (const values of offered) {
+    const { target = null } = values
+    for (const changes of [{ target }, values]) {
+      const valid = corrected(withValues(text, entry, changes), entry, systems, { former })
+      if ('text' in valid) return valid.text
+    }
   }
-  return text
+  return null
 }
 
-/** Returns each setting that a service uses, with the value that it has in the plan. */
-function usualDeployments(plan: Plan, systems: Systems): { target: string; settings: string }[] {
-  const description = descriptionFor(plan, systems)
-  if (!description) return []
-  return servicesOf(description).flatMap((service) =>
-    settingsUsedBy(service, description).map((name) => ({
-      target: service.name || 'all',
-      settings: flowMap({ [name]: plan.cluster.described!.settings[name]! }),
-    })),
+/** Sets keys of an entry, and removes those that are null. */
+export const withValues = (text: string, entry: string, values: Readonly<Record<string, string | null>>): string =>
+  applyEdits(
+    text,
+    Object.entries(values).map(([key, value]): Edit =>
+      value === null ? without(`${entry}.${key}`) : (now) => setValue(now, `${entry}.${key}`, value),
+    ),
   )
-}
-
-/** Dependencies come first, because they are what people want to break. */
-function usualTargets({ cluster }: Plan, hasLinks: boolean): string[] {
-  const names = namedServices(cluster).map(({ name }) => name)
-  return [...(hasLinks ? linkNames(cluster).toReversed() : []), ...names.toReversed(), 'leader', 'any']
-}
-
-const errorPaths = (text: string, systems: Systems): string[] =>
-  parsePlan(text, systems).problems.flatMap(({ severity, path }) => (severity === 'error' ? [path] : []))

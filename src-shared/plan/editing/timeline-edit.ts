@@ -1,10 +1,12 @@
 /**
- * Adds and moves faults in a plan's text, as somebody does on the timeline. A phase gets longer if a fault would end
+ * Adds, changes and moves faults in a plan's text, as somebody does on the timeline. A phase gets longer if a fault would end
  * after it.
  */
+import { isMap, isSeq } from 'yaml'
+import { message } from '../../languages/message'
+import type { Message } from '../../languages/text'
 import type { Systems } from '../../descriptions/in-plan'
-import { has } from '../capabilities'
-import { faultOf } from '../faults'
+import { faultOf, findFault } from '../faults'
 import type { CatalogueFault } from '../faults/catalogue'
 import { outlineOf } from '../parse'
 import type { Plan, TimelineEntry } from '../plan'
@@ -12,8 +14,11 @@ import { formatDuration } from '../../yaml/units'
 import { openText } from '../sections/open-phase'
 import { SAME_AS } from '../targets/same'
 import { phaseTimes } from '../time/phases'
-import { addItem, type EditResult, setValue, valueAt } from '../../yaml/edit'
-import { withFittingTarget } from './fitting'
+import { writtenText } from '../../yaml/source'
+import { readYaml } from '../../yaml/yaml'
+import { addItem, applyEdit, applyEdits, type EditResult, setValue, valueAt } from '../../yaml/edit'
+import { withValues } from './fitting'
+import { corrected, entryText, type EntryValues, errorsIn, offersFor, valuesAt } from './offers'
 import type { FaultBar } from './preview'
 
 type Edit = (text: string) => EditResult
@@ -22,57 +27,105 @@ type Edit = (text: string) => EditResult
 const BEFORE_MS = 2_000
 /** The shortest part of a phase that an open-ended fault gets. */
 const OPEN_MS = 1_000
+/** The duration of a new fault. */
+const LASTS_MS = 5_000
 const S = 1_000
 
 export interface NewFault {
   fault: CatalogueFault
   /** since load start; absent = after the last fault */
   atMs?: number
-  /** absent = that of the example */
+  /** it gets this target if it can; absent = the usual one */
   target?: string | null
 }
 
-/** Returns the id of the new fault, and the edits that add it to the phase `faults`. */
+/**
+ * Returns the id of the new fault, and the edits that add it to the phase `faults`. They cause no error in the plan: a
+ * fault that has no valid target at its time comes after the last one, and one that has none there either is refused.
+ */
 export function newFault(
   text: string,
-  { fault: { fault, example }, atMs, target }: NewFault,
+  { fault: { fault }, atMs, target }: NewFault,
   systems: Systems,
 ): { id: string; edits: Edit[] } {
   const plan = outlineOf(text, systems)?.plan ?? null
-  let number = 1
-  while (text.includes(`${fault}-${number}`)) number++
-  const id = `${fault}-${number}`
-  const at = formatDuration(atMs === undefined || !plan ? afterLastMs(plan) : Math.max(0, atMs - startOfFaults(plan)))
-  const item = example.replace(`id: ${fault}-1, at: 2s`, `id: ${id}, at: ${at}`)
-  return {
-    id,
-    edits: [
-      (now) => addItem(now, 'timeline', target ? item.replace('target: leader', `target: ${target}`) : item),
-      withRoom(systems),
-      ...(plan && needsOtherTarget(plan, target ?? null, fault, item)
-        ? [(now: string) => retargeted(now, systems)]
-        : []),
-    ],
+  const id = unusedId(text, fault)
+  const entry = `timeline[${idsIn(text).length}]`
+  const startsMs = [
+    ...(atMs === undefined || !plan ? [] : [Math.max(0, atMs - startOfFaults(plan))]),
+    afterLastMs(plan),
+  ]
+  const add = (now: string, startMs: number, values: EntryValues): EditResult => {
+    const isShort = plan !== null && startMs + LASTS_MS > plan.phases.faultsMs
+    const length = formatDuration(Math.ceil((startMs + LASTS_MS) / S) * S)
+    const roomy = isShort ? applyEdits(now, [(one) => setValue(one, 'phases.faults', length)]) : now
+    const item = entryText({ id, at: formatDuration(startMs), for: formatDuration(LASTS_MS), fault, ...values })
+    const added = addItem(roomy, 'timeline', item)
+    return 'refused' in added ? added : replacing(now, applyEdit(roomy, added.edit))
   }
+  const ways = startsMs.map((startMs) => (now: string, values: EntryValues) => add(now, startMs, values))
+  const place = target ? { target } : undefined
+  return { id, edits: [(now) => firstValid(now, { entry, fault, place }, ways, systems)] }
 }
+
+/** Returns the edit that turns an entry into another fault. Its name and times stay, and so does its target if it can. */
+export const changedFault =
+  (entry: string, fault: string, systems: Systems): Edit =>
+  (text) => {
+    const { targets, parameters } = faultOf(fault)
+    const former = Object.keys(findFault(valueAt(text, `${entry}.fault`))?.parameters ?? {})
+    const cleared = Object.fromEntries(former.map((key) => [key, null]))
+    const place = valuesAt(text, entry, ['target', ...('path' in parameters ? ['path'] : [])])
+    const change = (now: string, values: EntryValues): EditResult =>
+      replacing(now, withValues(now, entry, { fault, target: null, ...cleared, ...values }))
+    const hasPlace = 'target' in place && targets !== 'groups'
+    return firstValid(text, { entry, fault, place: hasPlace ? place : undefined }, [change], systems)
+  }
 
 /**
- * The examples of faults act on the leader of a cluster. Others name a link or a service, and `scale` needs one.
- * What `deploy` can hit depends on its settings.
+ * Tries each way to write an entry with the values that the system offers, those at `place` first. The blast radius
+ * grows only as a last resort, and never if the plan sets it.
  */
-function needsOtherTarget(plan: Plan, chosen: string | null, fault: string, item: string): boolean {
-  const { deploys, addsReplicas } = faultOf(fault)
-  if (deploys) return true
-  if (!item.includes('target: leader'))
-    return has(plan, 'services') && (addsReplicas || /->|target: payments/.test(item))
-  return !has(plan, 'leader') || (has(plan, 'services') && chosen === null)
+function firstValid(
+  text: string,
+  { entry, fault, place }: { entry: string; fault: string; place: EntryValues | undefined },
+  ways: readonly ((text: string, values: EntryValues) => EditResult)[],
+  systems: Systems,
+): EditResult {
+  const offers = offersFor(text, systems)
+  const former = errorsIn(text, systems)
+  const offered = function* (): Generator<EntryValues> {
+    if (place) yield* offers.entries(fault, place)
+    yield* offers.entries(fault)
+  }
+  let reason: Message | null = null
+  for (const mayWiden of valueAt(text, 'blastRadius') === null ? [false, true] : [false])
+    for (const way of ways)
+      for (const values of offered()) {
+        const written = way(text, values)
+        if ('refused' in written) return written
+        const valid = corrected(applyEdit(text, written.edit), entry, systems, { mayWiden, former })
+        if ('text' in valid) return replacing(text, valid.text)
+        reason ??= valid.error.message
+      }
+  const { noPlace, notOffered } = message.planSyntax.edit
+  return { refused: reason ? noPlace(fault, reason) : notOffered(fault) }
 }
 
-/** Gives the last entry a target that exists. */
-function retargeted(text: string, systems: Systems): EditResult {
-  let index = 0
-  while (valueAt(text, `timeline[${index + 1}]`) !== null) index++
-  return { edit: { from: 0, to: text.length, insert: withFittingTarget(text, `timeline[${index}]`, systems) } }
+const replacing = (text: string, next: string): EditResult => ({ edit: { from: 0, to: text.length, insert: next } })
+
+function unusedId(text: string, fault: string): string {
+  let number = 1
+  while (text.includes(`${fault}-${number}`)) number++
+  return `${fault}-${number}`
+}
+
+/** Returns the id of each entry of the timeline, also of those with errors; empty for one that has none. */
+export function idsIn(text: string): string[] {
+  const timeline = readYaml(text)?.get('timeline')
+  return isSeq(timeline)
+    ? timeline.items.map((item) => (isMap(item) ? (writtenText(item.get('id', true) ?? null) ?? '') : ''))
+    : []
 }
 
 const startOfFaults = (plan: Plan): number => phaseTimes(plan).find(({ phase }) => phase === 'faults')!.fromMs

@@ -109,7 +109,11 @@ function refusalOfVariable(hit: readonly Service[], having: readonly Deployable[
   for (const service of hit) {
     const own = having.find((one) => one.service === service.name)
     if (!own)
-      return { key: 'target', why: say.noVariable(service.name, name), suggestion: anyOf(having.map((one) => one.service)) }
+      return {
+        key: 'target',
+        why: say.noVariable(service.name, name),
+        suggestion: anyOf(having.map((one) => one.service)),
+      }
     const why = problemWithAmount(name, own.value, value)
     if (why) return { key: 'settings', why, suggestion: null }
   }

@@ -1,12 +1,7 @@
-/** The planner's help with a system of services: another system, new faults, completion and the playground. */
+/** The planner's help with a system of services: another system, completion and the playground. */
 import { describe, expect, it } from 'vitest'
-import { capabilitiesOf, lacking } from '@shared/plan/capabilities'
 import { completionsAt } from '@shared/plan/editing/assist'
-import { applyEdits } from '@shared/yaml/edit'
 import { withSystem } from '@shared/plan/editing/fitting'
-import { newFault } from '@shared/plan/editing/timeline-edit'
-import { faultOf } from '@shared/plan/faults'
-import { catalogue } from '@shared/plan/faults/catalogue'
 import { parsePlan } from '@shared/plan/parse'
 import { NEW_PLAN } from '@shared/plan/templates/new-plan'
 import { playgroundPlan } from '@shared/plan/templates/playground'
@@ -57,17 +52,6 @@ describe('another system', () => {
   it('removes no fault if its description can’t be read', () => {
     expect(withSystem(SHOP, './missing.yaml', systems)).toContain('target: orders->payments')
   })
-})
-
-it('each fault that the shop can have is added with a target that exists', () => {
-  const text = SHOP.slice(0, SHOP.indexOf('timeline'))
-  const own = capabilitiesOf(parsePlan(text, systems).plan!)
-  const wrong = catalogue()
-    .filter(({ fault }) => lacking(own, faultOf(fault).needs) === null)
-    .flatMap((fault) =>
-      errorsOf(applyEdits(text, newFault(text, { fault }, systems).edits)).map((error) => `${fault.fault}: ${error}`),
-    )
-  expect(wrong).toEqual([])
 })
 
 it('completion offers what the shop has, and nothing of a cluster', () => {

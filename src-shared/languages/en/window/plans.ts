@@ -72,7 +72,9 @@ export const plans = {
     verdict: 'Expectations',
   },
   conflict: 'The file has changed',
-  correctFirst: 'Correct the errors in the text first.',
+  correctFirst: 'To add a fault, first correct the errors in the syntax, the system and the load.',
+  correct: (id: string) => `Correct ${id}`,
+  kind: 'Kind',
   roundTrip: {
     nodes: (time: string) => `Round trip +${time}`,
     clients: (time: string) => `Round trip of clients +${time}`,
