@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { expectAccessible } from './axe'
 import { expect, type Lab, newestResult, shoot, testInChinese, testInSharedWindow as test } from './lab'
+import { paste } from './screens'
 import { expectToFit } from './layout'
 
 /** Lets every dialog for opening return these paths. */
@@ -13,17 +14,6 @@ const answerWith = ({ app }: Lab, ...chosen: string[]): Promise<void> =>
   app.evaluate(({ dialog }, filePaths) => {
     dialog.showOpenDialog = (() => Promise.resolve({ canceled: false, filePaths })) as typeof dialog.showOpenDialog
   }, chosen)
-
-/** Replaces the text of the editor. */
-async function paste(page: Page, text: string): Promise<void> {
-  const editor = page.locator('.cm-content')
-  await editor.press('ControlOrMeta+a')
-  await editor.evaluate((element, pasted) => {
-    const clipboardData = new DataTransfer()
-    clipboardData.setData('text/plain', pasted)
-    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
-  }, text)
-}
 
 async function tryIt(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Try', exact: true }).click()

@@ -5,6 +5,7 @@ import type { Locator, Page } from '@playwright/test'
 import { expectAccessible } from './axe'
 import { cutOff, expectToFit, resize } from './layout'
 import { expect, saveInto, shoot, testInSharedWindow as test } from './lab'
+import { paste } from './screens'
 
 /** The editor shows only the lines in view; the draft has all of them. */
 const textOf = (page: Page): Promise<string> =>
@@ -111,7 +112,7 @@ test('on services, a fault is added to a full plan, changed, and mended in the f
   const { page } = lab
   await page.keyboard.press('Control+2')
   await page.getByRole('button', { name: 'New plan' }).click()
-  await page.getByRole('textbox', { name: 'Plan as YAML' }).fill(`faultline: 1
+  await paste(page, `faultline: 1
 title: Shop
 cluster: { system: shop }
 phases: { faults: 60s }

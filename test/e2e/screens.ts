@@ -19,3 +19,14 @@ export async function openBuiltIn(page: Page, name: string): Promise<void> {
   await entry(page, 'Systems').click()
   await page.getByRole('button', { name, exact: true }).click()
 }
+
+/** Replaces the text of the editor. */
+export async function paste(page: Page, text: string): Promise<void> {
+  const editor = page.locator('.cm-content')
+  await editor.press('ControlOrMeta+a')
+  await editor.evaluate((element, pasted) => {
+    const clipboardData = new DataTransfer()
+    clipboardData.setData('text/plain', pasted)
+    element.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
+  }, text)
+}

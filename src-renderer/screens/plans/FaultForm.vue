@@ -94,7 +94,6 @@ function remove(): void {
       <button type="button" class="action" @click="remove">{{ t.plans.remove }}</button>
     </header>
     <p v-if="fault" class="soft">{{ translated(fault.help) }}</p>
-    <p v-if="fault?.caution" class="soft small">{{ fault.caution }}.</p>
     <div class="columns flexible wrap gap-4">
       <FaultTarget v-if="plan && fault && hasTarget" :index="index" :fault="fault" :plan="plan" />
       <div class="fields plan-fields">
@@ -133,6 +132,7 @@ function remove(): void {
         <p v-if="effect" class="effect" role="status">{{ effect }}</p>
       </div>
     </div>
+    <p v-if="fault?.caution" class="soft small">{{ fault.caution }}.</p>
   </form>
   <div v-else class="in-column gap-2">
     <p v-if="wrong.length > 0" class="flexible wrap gap-2">
@@ -147,7 +147,7 @@ function remove(): void {
 
 <style scoped>
 .columns {
-  margin-top: var(--gap-2);
+  margin: var(--gap-2) 0;
 }
 
 .fields {

@@ -57,7 +57,7 @@ function store(): void {
 </script>
 
 <template>
-  <div class="plan-field">
+  <div class="plan-field" :class="{ stacked: field?.kind === 'map' }">
     <label class="soft" :for="id" :title="translated(field?.help ?? '')">{{ label }}</label>
     <select v-if="options" :id="id" v-model="typed" :aria-describedby="problem && `${id}-problem`" @change="store">
       <option value="">{{ initial === '' ? '' : t.plans.default(initial) }}</option>
@@ -93,6 +93,11 @@ label {
 
 .problem {
   grid-column: 2;
+}
+
+/* A map needs the whole width. */
+.stacked > * {
+  grid-column: 1 / -1;
 }
 
 .typed {
