@@ -88,8 +88,8 @@ const commands = computed((): Command[] => [
 function faultCommands(text: string): Command[] {
   const { faults, target } = searchFaults(text)
   const offers = planner.isOpen ? planner.offers : offersFor(emptyPlan(), noDescriptions)
-  const offered = faults.values().filter(({ fault }) => offers.has(fault))
-  return [...offered.take(FAULTS_MAX)].map((fault) => ({
+  const offered = faults.filter(({ fault }) => offers.has(fault))
+  return offered.slice(0, FAULTS_MAX).map((fault) => ({
     name: `${fault.fault}: ${translated(fault.help)}`,
     kind: t.app.palette.fault,
     run() {

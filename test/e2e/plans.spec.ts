@@ -112,14 +112,17 @@ test('on services, a fault is added to a full plan, changed, and mended in the f
   const { page } = lab
   await page.keyboard.press('Control+2')
   await page.getByRole('button', { name: 'New plan' }).click()
-  await paste(page, `faultline: 1
+  await paste(
+    page,
+    `faultline: 1
 title: Shop
 cluster: { system: shop }
 phases: { faults: 60s }
 timeline:
   - { id: payments-answers-slowly-at-night, at: 56s, for: 4s, fault: latency, latency: 1s, target: orders->payments }
   - { id: wrong, at: 0s, for: 4s, fault: crash, target: leader }
-`)
+`,
+  )
   const run = page.getByRole('button', { name: 'Run', exact: true })
   await page.getByRole('button', { name: 'Correct wrong' }).click()
   await page.getByLabel('Kind').selectOption('http-error')

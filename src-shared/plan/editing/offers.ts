@@ -134,11 +134,9 @@ function candidatesFor(fault: Fault, plan: Plan, systems: Systems, place?: Entry
   const spares = plan.cluster.nodes.flatMap(({ id, spare }) => (spare ? id : []))
   const change = fault.membersChange({}, ['spare'])
   const joining = change?.kind === 'change' && change.joins.length > 0 ? change.named : null
-  const own = fault.deploys
-    ? deployments(plan, systems)
-    : (joining === 'target' ? spares.map((target) => ({ target })) : usualPlaces(fault, plan)).flatMap((values) =>
-        joining === 'with' ? spares.map((spare) => ({ ...values, with: spare })) : values,
-      )
+  const places: EntryValues[] = joining === 'target' ? spares.map((target) => ({ target })) : usualPlaces(fault, plan)
+  const withSpare = (values: EntryValues): EntryValues[] => spares.map((spare) => ({ ...values, with: spare }))
+  const own = fault.deploys ? deployments(plan, systems) : joining === 'with' ? places.flatMap(withSpare) : places
   const placed = own.map((values) => {
     const { target, ...parameters } = { ...values, ...place } as EntryValues
     return { ...(target !== undefined && { target }), ...required, ...parameters }
