@@ -2,11 +2,12 @@
 import { realpathSync } from 'node:fs'
 import { homedir } from 'node:os'
 import type { Checkup, CheckupSubject } from '@shared/checkup/checkup'
-import type { KnownWeakness, WeaknessList } from '@shared/checkup/history/history'
+import type { KnownWeakness } from '@shared/checkup/history/history'
 import { changesBy, type Tracked, trackWeaknesses } from '@shared/checkup/history/list'
 import { missingPart } from '@shared/checkup/history/presence'
 import { conclusionOfRecheck } from '@shared/checkup/history/recheck'
 import { linksIn, retestsOf } from '@shared/checkup/history/retest'
+import { valuesKey } from '@shared/checkup/overview/overview'
 import type { Retest } from '@shared/checkup/weaknesses'
 import { isFileReference } from '@shared/descriptions/in-plan'
 import type { Acceptance } from '@shared/descriptions/sections/accepted'
@@ -26,7 +27,7 @@ const { errors } = message.recheck
  * Returns the check-ups of a system, with any values of `--set`, the newest first.
  * @param system a name, or the whole path of a file
  */
-function checkupsOf(store: Store, system: string): Checkup[] {
+export function checkupsOf(store: Store, system: string): Checkup[] {
   const all = store.studies.list('checkup').flatMap(({ result }) => (result as Checkup | null) ?? [])
   const own = identityOf(system)
   const names = [...new Set(all.map(({ subject }) => subject.system))].filter((one) => identityOf(one) === own)
@@ -34,7 +35,7 @@ function checkupsOf(store: Store, system: string): Checkup[] {
 }
 
 /** A compose file stays the same system when it gets a description beside it, and a file when a link leads to it. */
-function identityOf(system: string): string {
+export function identityOf(system: string): string {
   if (!isFileReference(system)) return system
   const path = systemPath(system, homedir())
   try {
@@ -44,38 +45,22 @@ function identityOf(system: string): string {
   }
 }
 
-/** Other values can switch a weakness on or off, so they make another system. Their order and the seed don't. */
-function valuesKey(set: readonly string[]): string {
-  const values = new Map(set.map((one) => [one.split('=')[0]!.trim(), one.slice(one.indexOf('=') + 1).trim()]))
-  values.delete('seed')
-  return JSON.stringify([...values].sort(([a], [b]) => a.localeCompare(b)))
-}
-
 /** Returns the check-ups that share the list of a system with these values. */
 const historyOf = (store: Store, { system, set }: ChosenSystem): Checkup[] =>
   checkupsOf(store, system).filter(({ subject }) => valuesKey(subject.set) === valuesKey(set))
-
-/** Returns the list of a system for each choice of values, the one with the newest check-up first. */
-export function weaknessLists(store: Store, system: string): WeaknessList[] {
-  const accepted = acceptedBy(system)
-  return [...Map.groupBy(checkupsOf(store, system), ({ subject }) => valuesKey(subject.set)).values()].map((own) => ({
-    system,
-    set: own[0]!.subject.set,
-    weaknesses: trackWeaknesses(own, accepted).map(({ known }) => known),
-  }))
-}
 
 /** Returns the list of a system. @throws FaultlineError if it has no check-up with these values */
 export function requireWeaknesses(store: Store, chosen: ChosenSystem): Tracked[] {
   const own = historyOf(store, chosen)
   if (own.length > 0) return trackWeaknesses(own, acceptedBy(chosen.system))
-  const others = weaknessLists(store, chosen.system).map(({ set }) => set)
+  const sets = checkupsOf(store, chosen.system).map(({ subject }) => subject.set)
+  const others = [...Map.groupBy(sets, valuesKey).values()].map(([newest]) => newest!)
   const remedy = others.length > 0 ? errors.otherValues(others) : errors.runFirst
   throw new FaultlineError('not-found', errors.noCheckup(chosen.system, [...chosen.set]), remedy)
 }
 
 /** Returns what the description accepts today; undefined = it can't be read, or the system has none. */
-function acceptedBy(system: string): readonly Acceptance[] | undefined {
+export function acceptedBy(system: string): readonly Acceptance[] | undefined {
   if (!isFileReference(system)) return undefined
   const { found } = readSystem(system, homedir())
   return 'description' in found ? (found.description.accepted ?? []) : undefined

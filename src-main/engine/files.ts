@@ -17,7 +17,7 @@ import { forecastOf } from '../raft/sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from '../run/archive/archive'
 import { callByCallPlanText, timeoutsPlanText, wholeReference } from '../plans/system-plan'
-import { weaknessLists } from '../checkup/history'
+import { overviewsOf } from '../checkup/overview'
 import { examineSystem, listCheckups, previewCheckup, storedCheckup } from '../checkup/checkups'
 import { planFirstMeasurement } from '../studies/compare/first-measurement'
 import { Comparisons } from '../studies/compare/comparisons'
@@ -189,7 +189,7 @@ function boot(): void {
     'checkup:preview': async (subject) => previewCheckup(await examineSystem(subject, homedir(), archive.data)),
     'checkup:drills': ({ checkup }) =>
       findingDrills(archive.store, checkup).map((one) => ('refusal' in one ? one.refusal : null)),
-    'checkups:weaknesses': ({ system }) => weaknessLists(archive.store, wholeReference(system, homedir())),
+    'system:overviews': ({ system }) => overviewsOf(archive.store, wholeReference(system, homedir())),
     'checkups:list': () => listCheckups(archive.store),
     'checkup:result': ({ checkup }) => {
       const result = storedCheckup(archive.store, checkup)

@@ -13,17 +13,11 @@ import { navigation } from './navigation'
 import { notice, saveFile, valueOf } from './notice'
 import { queue } from './queue'
 import { createStore } from './store'
-import { systems } from './systems'
+import { isSameSystem, systemPage } from './systemPage'
 
 /** Whether a check-up was stopped or cut off, or its time budget has left experiments out. A recheck never continues. */
 export const canContinue = ({ end, left_out, is_recheck }: CheckupEntry): boolean =>
   !is_recheck && (end !== 'COMPLETED' || left_out !== undefined)
-
-const folderOf = (path: string): string => path.replace(/\/[^/]*$/, '')
-
-/** A description with a compose project can also be named by its folder, or by the compose file beside it. */
-const isSameSystem = (named: string, system: string): boolean =>
-  named === system || ([named, folderOf(named)].includes(folderOf(system)) && systems.entryOf(named)?.file === system)
 
 export const checkup = createStore('checkup', () => {
   const system = ref('faultline')
@@ -81,7 +75,7 @@ export const checkup = createStore('checkup', () => {
     const byDefault = usual.value ?? listedIds()
     const only = ids.length === byDefault.length && ids.every((id) => byDefault.includes(id)) ? [] : ids
     const chosen = { ...subject(), only, budgetMs: budgetMs.value ?? undefined }
-    await begin(JSON.stringify(chosen), chosen.system.split('/').at(-1)!, () => call('checkup:start', chosen))
+    await begin(JSON.stringify(chosen), chosen.system, () => call('checkup:start', chosen))
   }
 
   /** Shows the form for a system. @param chosen a name, or the path of a description */
@@ -91,35 +85,36 @@ export const checkup = createStore('checkup', () => {
     if (!isMeasuring.value) shown.value = null
   }
 
-  /** Shows the screen, and starts the whole check-up of a system. */
+  /** Starts the whole check-up of a system. */
   async function startFor(chosen: string): Promise<void> {
     choose(chosen)
-    prepare(chosen)
     await start()
   }
 
   async function resume(id: string): Promise<void> {
-    navigation.go('checkup')
-    const name =
-      stored.value
-        .find((one) => one.checkup === id)
-        ?.system.split('/')
-        .at(-1) ?? id
-    await begin(id, name, () => call('checkup:continue', { checkup: id }))
+    const named = stored.value.find((one) => one.checkup === id)?.system ?? id
+    await begin(id, named, () => call('checkup:continue', { checkup: id }))
   }
 
-  /** Shows the screen, and runs only what showed these weaknesses. @param weaknesses their ids */
+  /** Runs only what showed these weaknesses. @param weaknesses their ids */
   async function again(of: Pick<CheckupSubject, 'system' | 'set'>, weaknesses: string[]): Promise<void> {
-    navigation.go('checkup')
     const request = { system: of.system, set: [...of.set], weaknesses }
-    await begin(JSON.stringify(request), of.system.split('/').at(-1)!, () => call('checkup:again', request))
+    await begin(JSON.stringify(request), of.system, () => call('checkup:again', request))
   }
 
   /** Returns the newest check-up of a system that is no recheck; null = it has none. */
   const lastOf = (chosen: string): CheckupEntry | null =>
     stored.value.find((one) => !one.is_recheck && isSameSystem(one.system, chosen)) ?? null
 
-  async function begin(key: string, name: string, send: () => ReturnType<typeof call<'checkup:start'>>): Promise<void> {
+  /** It is followed on the map of its system if that page is open, and otherwise in its report. */
+  async function begin(
+    key: string,
+    named: string,
+    send: () => ReturnType<typeof call<'checkup:start'>>,
+  ): Promise<void> {
+    if (systemPage.shows(named)) systemPage.tab = 'map'
+    navigation.go(systemPage.shows(named) ? 'systems' : 'checkup')
+    const name = named.split('/').at(-1)!
     await queue.start({ key, title: texts.grammar.labelled(t.app.nav.checkup, name), stop: 'study:stop' }, send)
   }
 
@@ -139,8 +134,8 @@ export const checkup = createStore('checkup', () => {
     if (result.ok) stored.value = result.value
   }
 
-  const save = (format: RepeatFormat): Promise<void> =>
-    saveFile(() => call('checkup:save', { checkup: shown.value!.checkup, format }))
+  const save = (format: RepeatFormat, id = shown.value!.checkup): Promise<void> =>
+    saveFile(() => call('checkup:save', { checkup: id, format }))
 
   /** Follows the progress. Returns a function that ends this. */
   function watchProgress(): () => void {

@@ -1,5 +1,5 @@
 /** Requests to the engine, and the state of the engine process. */
-import { computed, ref, shallowRef, type Ref, type ShallowRef } from 'vue'
+import { computed, ref, shallowRef, type Ref, type ShallowRef, watch } from 'vue'
 import { unpacked } from '@shared/languages/text'
 import type { Bridge, EngineStatus, Failure, PageChannel, RequestOf, ResponseOf, Result } from '@shared/api/contract'
 import { createStore } from './store'
@@ -84,4 +84,33 @@ export function loadable<C extends PageChannel>(channel: C): Loadable<C> {
     current = null
   }
   return { value, failure, isLoading, load }
+}
+
+/**
+ * Returns the response to a request that can change. It is null until that response has arrived, so it never belongs
+ * to an earlier request.
+ *
+ * @param request null = there is nothing to ask
+ */
+export function loaded<C extends PageChannel>(
+  channel: C,
+  request: () => RequestOf<C> | null,
+): Pick<Loadable<C>, 'value' | 'failure'> {
+  const value = shallowRef(null) as Loadable<C>['value']
+  const failure = shallowRef<Failure | null>(null)
+  watch(
+    () => JSON.stringify(request()),
+    async (_now, _before, onCleanup) => {
+      let isCurrent = true
+      onCleanup(() => (isCurrent = false))
+      value.value = failure.value = null
+      const asked = request()
+      const result = asked && (await call(channel, asked))
+      if (!result || !isCurrent) return
+      if (result.ok) value.value = result.value
+      else failure.value = result.error
+    },
+    { immediate: true },
+  )
+  return { value, failure }
 }

@@ -14,31 +14,51 @@ export interface BuiltInSystem {
   name: string
 }
 
+const folderOf = (path: string): string => path.replace(/\/[^/]*$/, '')
+
+/** A description with a compose project can also be named by its folder, or by the compose file beside it. */
+export const isSameSystem = (named: string, system: string): boolean =>
+  named === system || ([named, folderOf(named)].includes(folderOf(system)) && systems.entryOf(named)?.file === system)
+
 export const systemPage = createStore('systemPage', () => {
   const builtIns = computed((): BuiltInSystem[] => [
     ...SYSTEMS.map((reference) => ({ reference, name: t.app.systems[reference] })),
     ...systems.shipped.map(({ reference, name }) => ({ reference, name: translated(name ?? reference) })),
   ])
   const chosen = ref<string | null>(null)
-  const builtIn = computed(() => builtIns.value.find(({ reference }) => reference === chosen.value) ?? null)
+  const builtIn = computed(() => builtIns.value.find((one) => one.reference === chosen.value) ?? null)
   /** null = the list of systems is shown */
   const name = computed(() => ownSystems.valid?.name ?? ownSystems.file?.name ?? builtIn.value?.name ?? null)
-  const tab = ref<'overview' | 'description'>('overview')
+  /** as `cluster.system` in a plan */
+  const reference = computed(() => ownSystems.file?.file ?? builtIn.value?.reference ?? null)
+  /** null = no file describes it, or that has never been without errors */
+  const description = computed(() =>
+    ownSystems.file ? ownSystems.valid : builtIn.value && systems.descriptionOf(builtIn.value.reference),
+  )
+  /** It is a compose project whose runs would request only the pages that were found. */
+  const needsRequests = computed(() => description.value?.compose?.hasOwnRequests === false)
+  const tab = ref<'map' | 'requests' | 'description'>('map')
+
+  /** Whether the page of this system is the open one. @param named as a check-up names it */
+  const shows = (named: string): boolean => reference.value !== null && isSameSystem(named, reference.value)
 
   /**
-   * Shows the page of a description. It begins with the text if that needs attention.
+   * Shows the page of a description. It begins with the text if that has errors or unsaved changes.
    * @param opening resolves to whether `ownSystems` has opened one
+   * @param isNew it may be a draft, which begins with what it couldn't know
    */
-  async function openOwn(opening: Promise<boolean>): Promise<void> {
+  async function openOwn(opening: Promise<boolean>, isNew = false): Promise<void> {
     if (!(await opening)) return
     chosen.value = null
-    tab.value = ownSystems.problems.length > 0 || ownSystems.isChanged ? 'description' : 'overview'
+    const { isValid, isChanged, problems } = ownSystems
+    tab.value = !isValid || isChanged ? 'description' : isNew && problems.length > 0 ? 'requests' : 'map'
     navigation.go('systems')
   }
 
-  function openBuiltIn(reference: string): void {
+  function openBuiltIn(wanted: string): void {
     showList()
-    chosen.value = reference
+    chosen.value = wanted
+    tab.value = 'map'
   }
 
   function showList(): void {
@@ -47,5 +67,5 @@ export const systemPage = createStore('systemPage', () => {
     navigation.go('systems')
   }
 
-  return { builtIns, builtIn, name, tab, openOwn, openBuiltIn, showList }
+  return { builtIns, builtIn, name, reference, description, needsRequests, tab, shows, openOwn, openBuiltIn, showList }
 })

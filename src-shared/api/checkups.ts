@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import { repeatFormatNames } from '../result/formats'
 import type { Checkup } from '../checkup/checkup'
-import type { WeaknessList } from '../checkup/history/history'
+import type { Overview } from '../checkup/overview/overview'
 
 const id = z.string().regex(/^[\w-]{1,64}$/)
 
@@ -59,11 +59,11 @@ export const checkupChannels = {
       .extend({ weaknesses: z.array(z.string().max(2_000)).min(1).max(500) }),
     response: z.object({ checkup: id }),
   },
-  /** a list for each choice of values with which the system was checked, the latest first */
-  'checkups:weaknesses': {
+  /** one for each choice of values with which the system was checked, the latest first */
+  'system:overviews': {
     by: 'files',
     request: subject.pick({ system: true }),
-    response: z.custom<WeaknessList[]>(Array.isArray),
+    response: z.custom<Overview[]>(Array.isArray),
   },
   'checkups:list': { by: 'files', request: z.object({}), response: z.array(entry) },
   'checkup:result': {

@@ -12,6 +12,13 @@ const ACCEPTABLE: BlindSpotKind = 'inconclusive-search'
 export const acceptsBlindSpot = ({ weakness: id }: Acceptance, { kind }: BlindSpot): boolean =>
   kind === ACCEPTABLE && id === kind
 
+/** Returns the entry that accepts a weakness with today's symptom, but no worse one. */
+export const acceptanceOf = ({ id, finding }: Weakness, because: string): Acceptance => ({
+  weakness: id,
+  ...(finding !== null && { finding }),
+  because,
+})
+
 /**
  * Marks the weaknesses and findings that are accepted. A finding is accepted only if every weakness that explains it is
  * accepted with a symptom at least as bad.

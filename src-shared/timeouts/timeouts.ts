@@ -308,6 +308,13 @@ export function figuresOf(
   return own ?? (traitsOf(protocol).timesEachCall ? undefined : timed[0])
 }
 
+/** Returns `timeout_ms` of a link with these calls. */
+export function longestTimeout(calls: readonly CallTimeouts[]): Pick<LinkTimeouts, 'timeout_ms'> {
+  const timeoutsMs = calls.flatMap(({ waits }) => (waits.answer ? [waits.answer.ms] : []))
+  if (timeoutsMs.length === 0) return {}
+  return { timeout_ms: timeoutsMs.includes(null) ? null : Math.max(...(timeoutsMs as number[])) }
+}
+
 /** Whether one edit changes both. Services may share a line, as in an env file or an anchor. */
 export function isSameSetting(a: TimeoutSetting | undefined, b: TimeoutSetting | undefined): boolean {
   if (!a || !b) return false

@@ -107,6 +107,10 @@ export type Presence = 'still-there' | 'gone' | 'unknown' | 'obsolete'
 export const KNOWN_STATES = ['open', 'accepted', 'obsolete', 'gone', 'expected'] as const
 export type KnownState = (typeof KNOWN_STATES)[number]
 
+/** The same on the system's page, which also lists questions, and what a check-up in progress has found. */
+export const ENTRY_STATES = ['found', 'open', 'question', 'answered', 'accepted', 'obsolete', 'gone'] as const
+export type EntryState = (typeof ENTRY_STATES)[number]
+
 /**
  * How a request fared without a service.
  *

@@ -47,6 +47,10 @@ export function readIntended(request: PlanMap): Intended[] {
   })
 }
 
+/** Whether two entries apply to the same case, whatever they answer. */
+export const isSameCase = (a: Partial<Intended>, b: Partial<Intended>): boolean =>
+  (['finding', ...PATTERNS, 'byRepeat'] as const).every((key) => a[key] === b[key])
+
 /** Writes an entry as YAML in one line. */
 export function intendedText(entry: Intended): string {
   const pairs = Object.entries(entry).flatMap(([key, value]) =>

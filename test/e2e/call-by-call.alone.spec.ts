@@ -3,6 +3,7 @@ import { findOnPath } from '../../src-main/setup/run.mjs'
 import { expectAccessible } from './axe'
 import { expect, test } from './lab'
 import { expectToFit } from './layout'
+import { chooseMore } from './screens'
 
 const RUN_MS = 120_000
 const isInstalled = (program: string): boolean => findOnPath(program, process.env['PATH']) !== null
@@ -16,7 +17,7 @@ test('call by call shows a finding of the ticket shop with its diagram, and open
   const { page } = lab
   await page.getByRole('navigation').getByRole('button', { name: 'Systems' }).click()
   await page.getByRole('button', { name: 'A ticket shop with four bugs' }).click()
-  await page.getByRole('button', { name: 'Call by call' }).click()
+  await chooseMore(page, 'Call by call')
   await page.getByRole('button', { name: 'Run them' }).click()
 
   await expect(page.getByRole('listitem').filter({ hasText: /^order .* if / })).not.toHaveCount(0, { timeout: RUN_MS })

@@ -102,12 +102,11 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await expect(page.getByText('payments-just-in-time').first()).toBeVisible()
 
   await openBuiltIn(page, 'Shop')
-  const last = page.getByRole('region', { name: 'Weaknesses' })
-  const listed = last.getByRole('listitem').filter({ hasText: /^Open.*orders.*payments/ })
-  await expect(listed.first().getByRole('button', { name: 'Check again' })).toBeEnabled()
-  await expect(last.getByRole('button', { name: 'Continue' })).toBeVisible()
+  await page.getByRole('list', { name: 'Open' }).getByRole('button', { name: /orders doesn’t time out/ }).click()
+  await expect(page.getByRole('button', { name: 'Check again' })).toBeEnabled()
+  await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible()
   await expectToFit(lab, 'checkup-of-system')
-  await last.getByRole('button', { name: 'Open check-up' }).click()
+  await page.getByRole('button', { name: 'Open report' }).click()
   await page.getByRole('button', { name: 'New check-up' }).click()
   await expect(page.getByRole('button', { name: 'Continue' })).toBeInViewport()
   await page.getByLabel('System').selectOption('shop')
@@ -116,6 +115,7 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await page.getByRole('button', { name: 'Select none' }).click()
   await page.getByLabel(SLOW_PAYMENTS).check()
   await page.getByRole('button', { name: 'Start check-up' }).click()
+  await entry(page, 'Live').click() // it has begun on the page of its system
   await expect(row).toContainText(/Survived|Within limits/, { timeout: RUNS_MS })
   await page
     .getByRole('button', { name: /^Check-up of Shop/ })

@@ -5,6 +5,7 @@ import { smallProject } from '../small-project'
 import { expectAccessible } from './axe'
 import { expect, isServing, shoot, test } from './lab'
 import { expectToFit, resize } from './layout'
+import { chooseMore } from './screens'
 import { choose } from './training'
 
 test('a compose file is opened, tried, given recorded requests, played with, and compared', async ({ lab }) => {
@@ -50,7 +51,7 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await expectToFit(lab, 'compose')
   await resize(lab, 1024, 700)
 
-  await button('Check-up').click()
+  await chooseMore(page, 'Check-up with options…')
   await expect(page.getByText('The check-up starts it once')).toBeVisible() // its new requests may use other links
   await expect(button('Start check-up')).toBeEnabled()
   await button('← kiosk').click()
@@ -70,17 +71,17 @@ test('a compose file is opened, tried, given recorded requests, played with, and
   await shoot(page, 'compose-playground')
   await page.getByRole('button', { name: /^Stop/ }).first().click()
   await button('Systems').click()
-  await button('Check-up').click()
+  await chooseMore(page, 'Check-up with options…')
   await expect(page.getByLabel('Each call fails in several ways')).toBeChecked()
   await shoot(page, 'compose-checkup')
   await button('Show all').click()
   await expect(page.getByRole('checkbox', { name: 'pay answers 503', exact: true })).not.toBeChecked()
 
   await button('Systems').click()
-  await button('New plan').click()
+  await chooseMore(page, 'New plan')
   await button('Save').click()
   await button('Systems').click()
-  await button('Compare').click()
+  await chooseMore(page, 'Compare')
   await expect(page.getByLabel('Start from').locator(':checked')).toHaveText('kiosk under faults')
   await page.getByLabel('Start from').selectOption('own:kiosk-under-faults.yaml')
   // The form starts over when the plan has been read.

@@ -170,6 +170,12 @@ async function empty(lab: Lab): Promise<void> {
 
 export { expect }
 
+/** Lets every dialog for opening return these paths. */
+export const answerWith = ({ app }: Lab, ...chosen: string[]): Promise<void> =>
+  app.evaluate(({ dialog }, filePaths) => {
+    dialog.showOpenDialog = (() => Promise.resolve({ canceled: false, filePaths })) as typeof dialog.showOpenDialog
+  }, chosen)
+
 /** Answers every dialog for saving a file: the proposed name, in this folder. */
 export async function saveInto(app: ElectronApplication, folder: string): Promise<void> {
   await app.evaluate(({ dialog }, dir) => {

@@ -5,15 +5,9 @@ import type { Page } from '@playwright/test'
 import { parse } from 'yaml'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { expectAccessible } from './axe'
-import { expect, type Lab, newestResult, shoot, testInChinese, testInSharedWindow as test } from './lab'
-import { paste } from './screens'
+import { answerWith, expect, newestResult, shoot, testInChinese, testInSharedWindow as test } from './lab'
 import { expectToFit } from './layout'
-
-/** Lets every dialog for opening return these paths. */
-const answerWith = ({ app }: Lab, ...chosen: string[]): Promise<void> =>
-  app.evaluate(({ dialog }, filePaths) => {
-    dialog.showOpenDialog = (() => Promise.resolve({ canceled: false, filePaths })) as typeof dialog.showOpenDialog
-  }, chosen)
+import { chooseMore, paste } from './screens'
 
 async function tryIt(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'Try', exact: true }).click()
@@ -73,7 +67,7 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
   await expect(trial).toContainText('"status":"paid"')
   await shoot(page, 'own-works')
 
-  await page.getByRole('button', { name: 'New plan' }).click()
+  await chooseMore(page, 'New plan')
   const run = page.getByRole('button', { name: 'Run', exact: true })
   await expect(run).toBeEnabled()
   await expect(page.locator('[data-fault="payments-hangs"]')).toBeVisible()
@@ -106,7 +100,7 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
   await expect(page.getByRole('button', { name: 'Open “shop”' })).toBeVisible()
   await shoot(page, 'own-home')
   await page.getByRole('button', { name: 'Open “shop”' }).click()
-  await expect(page.getByRole('region', { name: 'Requests', exact: true })).toContainText('POST /orders')
+  await expect(page.getByRole('region', { name: 'Weaknesses' })).toContainText('No check-up yet')
   await expectAccessible(page)
   await expectToFit(lab, 'own-overview')
   await page.getByRole('button', { name: 'Start check-up' }).click()
@@ -116,11 +110,8 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
   await shoot(page, 'own-checkup')
   await stop.click()
   await expect(page.getByRole('button', { name: /^Stop/ })).toBeHidden()
-  await page.getByRole('button', { name: '← shop' }).click()
-  await expect(page.getByRole('region', { name: 'Weaknesses' }).getByRole('button')).toHaveText([
-    'Open check-up',
-    'Continue',
-  ])
+  await expect(page.getByRole('region', { name: 'Services and links' })).toContainText('Unfinished check-up')
+  await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible()
 })
 
 test('the editor completes, points at errors, keeps unsaved text, and asks before it replaces a changed file', async ({
@@ -175,7 +166,7 @@ testInChinese('the copy of an example works at once, and starts the playground',
   await page.getByRole('button', { name: '允许执行' }).click()
   await expect(page.getByText('系统与描述一致。')).toBeVisible()
   await expectToFit(lab, 'zh-own-cluster')
-  await page.getByRole('tab', { name: '概览' }).click()
+  await page.getByRole('tab', { name: '拓扑图' }).click()
   await expectToFit(lab, 'zh-own-overview')
   await page.getByRole('button', { name: '自由实验' }).click()
   await expect(page.locator('.strip[data-state="SERVING"]')).toBeVisible()
@@ -214,7 +205,7 @@ test('a package.json gets a health check, a server and fewer requests from forms
       cache: { use: 'valkey' },
     })
 
-  await page.getByRole('tab', { name: /^(Overview|Requests)$/ }).click()
+  await page.getByRole('tab', { name: 'Requests' }).click()
   await button('Remove post_orders').click() // another request needs its id
   await expect(page.getByRole('alert')).toContainText('post_orders was not changed')
   await button('Remove get_ads').click()

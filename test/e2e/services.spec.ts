@@ -18,7 +18,7 @@ import {
 } from './lab'
 import { cutOff, expectToFit, resize } from './layout'
 import { sendFrames, servicesFrame } from './live-frames'
-import { openBuiltIn } from './screens'
+import { chooseMore, openBuiltIn } from './screens'
 
 process.env['FAULTLINE_TEST_DRILL_HEALTHY_MS'] = '3000'
 
@@ -37,9 +37,10 @@ async function onLink(page: Page, link: string, action: string | RegExp): Promis
 test('the shop is broken by hand, its film plays, and the faults become a plan', async ({ lab }) => {
   const { app, page, data } = lab
   await openBuiltIn(page, 'Shop')
+  await page.getByRole('tab', { name: 'Requests' }).click()
   await expect(page.getByRole('region', { name: 'Requests' })).toContainText('POST /orders')
   await expectToFit(lab, 'services-system')
-  await page.getByRole('button', { name: 'Compare' }).click()
+  await chooseMore(page, 'Compare')
   const fields = page.getByLabel('Field 1', { exact: true })
   await expect(fields.getByRole('option').nth(1)).toHaveText('payTimeout')
   expect((await fields.getByRole('option').allTextContents()).join()).not.toMatch(/elect|leader|cluster\.|load\./i)

@@ -2,7 +2,7 @@
 import { expectAccessible } from './axe'
 import { expect, test } from './lab'
 import { expectToFit } from './layout'
-import { entry, openBuiltIn } from './screens'
+import { chooseMore, entry, openBuiltIn } from './screens'
 
 const RUN_MS = 120_000
 
@@ -10,7 +10,8 @@ test('the timeouts of the shop are measured from its page, and shown on its map 
   test.setTimeout(2 * RUN_MS)
   const { page } = lab
   await openBuiltIn(page, 'Shop')
-  const start = page.getByRole('button', { name: 'Timeouts', exact: true })
+  await chooseMore(page, 'Measure timeouts…')
+  const start = page.getByRole('button', { name: 'Measure', exact: true })
   await page.getByLabel('Longest wait').fill('0')
   await expect(start).toBeDisabled()
   await page.getByLabel('Longest wait').fill('1.5')
@@ -41,4 +42,7 @@ test('the timeouts of the shop are measured from its page, and shown on its map 
 
   await entry(page, 'Results').click()
   await expect(page.locator('[data-run] .badge')).toHaveText(/\d flags?$/)
+
+  await entry(page, 'Systems').click()
+  await expect(page.getByRole('button', { name: /^gateway → orders: none within/ })).toBeVisible()
 })

@@ -1,6 +1,5 @@
 /** Saves the answer to a question of call by call in the user's description, under `intended` of its request. */
 import { dirname, join } from 'node:path'
-import { isDeepStrictEqual } from 'node:util'
 import type { Answer } from '@shared/api/questions'
 import { type Description, namedRequestsOf } from '@shared/descriptions/description'
 import { withIntended, withPages } from '@shared/descriptions/editing/intended'
@@ -12,7 +11,7 @@ import { parsePlan } from '@shared/plan/parse'
 import type { PlanEnv } from '@shared/plan/plan'
 import { canBeAnswered } from '@shared/result/sections/questions'
 import type { ReportModel } from '@shared/run/report'
-import { type Intended, intendedText, REASON_LENGTH_MAX } from '@shared/workload/intended'
+import { type Intended, intendedText, isSameCase, REASON_LENGTH_MAX } from '@shared/workload/intended'
 import { replaceFile, writeNew } from '../../files/write'
 import type { DataFolder } from '../../lab/processes/paths'
 import { inRoot } from '../../setup/places.mjs'
@@ -49,7 +48,7 @@ export function saveAnswer(model: ReportModel, answer: Answer, data: DataFolder)
     throw new FaultlineError('usage', errors.unknownPages(file), errors.runAgain)
   const before = intendedOf(description, request)
   if (before === null) throw refused(errors.noRequest(request, file))
-  const index = before.findIndex((one) => isDeepStrictEqual(keysOf(one), keysOf(entry)))
+  const index = before.findIndex((one) => isSameCase(one, entry))
   const wanted = index < 0 ? [...before, entry] : before.with(index, entry)
   if (areSame(before, wanted)) return { file, request, entry, isChanged: false }
 
@@ -97,13 +96,12 @@ function intendedOf(description: Description, name: string): Intended[] | null {
   return request ? (request.intended ?? []) : null
 }
 
-/** Returns the keys that say to which case an entry applies. */
-const keysOf = ({ because: _because, bug: _bug, ...keys }: Intended): object => JSON.parse(JSON.stringify(keys))
-
-function areSame(some: readonly Intended[], others: readonly Intended[]): boolean {
-  const meaningOf = (one: Intended) => [keysOf(one), one.bug ?? false, one.because]
-  return isDeepStrictEqual(some.map(meaningOf), others.map(meaningOf))
-}
+const areSame = (some: readonly Intended[], others: readonly Intended[]): boolean =>
+  some.length === others.length &&
+  some.every((one, at) => {
+    const other = others[at]!
+    return isSameCase(one, other) && !one.bug === !other.bug && one.because === other.because
+  })
 
 /** Returns a description as JSON, without `intended` of one request. */
 const allBut = (request: string, description: Description): string =>

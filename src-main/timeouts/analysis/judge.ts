@@ -7,7 +7,13 @@ import { linkNames } from '@shared/plan/topology/services'
 import type { Round, Target } from '@shared/run/records/round'
 import type { RunEnd } from '@shared/run/report'
 import type { TimeoutsSection } from '@shared/timeouts/settings'
-import type { CallTimeouts, LinkTimeouts, NotMeasured, Timeouts } from '@shared/timeouts/timeouts'
+import {
+  type CallTimeouts,
+  type LinkTimeouts,
+  type NotMeasured,
+  type Timeouts,
+  longestTimeout,
+} from '@shared/timeouts/timeouts'
 import { FAILURE_KINDS } from '@shared/vocabulary/timeouts'
 import { traitsOf } from '@shared/protocols/protocols'
 import { briefName } from '../../call-by-call/search/calls'
@@ -78,8 +84,9 @@ function measureLink(
   const isBrief = section.ask === 'failures'
   const targets = survey.targets.filter((target) => target.link === link)
   const calls = targets.map((target) => measureCall(survey, target)).filter(hasFigures)
-  const timeoutsMs = calls.flatMap(({ waits }) => (waits.answer ? [waits.answer.ms] : []))
-  if (timeoutsMs.length === 0 && !(calls.length > 0 && (isBrief || targets.every(({ noWait }) => noWait)))) return null
+  const timeout = longestTimeout(calls)
+  const needsNoWait = calls.length > 0 && (isBrief || targets.every(({ noWait }) => noWait))
+  if (timeout.timeout_ms === undefined && !needsNoWait) return null
   const mostAfter = (kind: keyof CallTimeouts['after']): number | null =>
     Math.max(0, ...calls.map(({ after }) => after[kind]?.attempts ?? 0)) || null
   const idle = isBrief ? null : measureIdle(rounds, link, section.longestMs)
@@ -90,9 +97,7 @@ function measureLink(
   return {
     link,
     protocol: targets[0]!.protocol ?? null,
-    ...(timeoutsMs.length > 0 && {
-      timeout_ms: timeoutsMs.includes(null) ? null : Math.max(...(timeoutsMs as number[])),
-    }),
+    ...timeout,
     attempts: Object.fromEntries(FAILURE_KINDS.map((kind) => [kind, mostAfter(kind)])) as LinkTimeouts['attempts'],
     ...(idle && { idle }),
     ...(isBrief && exited.includes(callerOf(link)) && { exits_when_closed: true }),

@@ -17,7 +17,6 @@ import BackButton from '../../parts/BackButton.vue'
 import MeasuringPanel from '../../parts/MeasuringPanel.vue'
 import MenuBox from '../../parts/MenuBox.vue'
 import NoticeBar from '../../parts/NoticeBar.vue'
-import PanelBox from '../../parts/PanelBox.vue'
 import SaveMenu from '../../parts/SaveMenu.vue'
 import { canContinue, checkup } from '../../stores/checkup'
 import { call } from '../../stores/engine'
@@ -33,7 +32,6 @@ const say = texts.checkups.screen
 onMounted(checkup.list)
 
 const document = computed(() => checkup.shown && describeCheckup(checkup.shown))
-const early = computed(() => (checkup.isMeasuring ? (checkup.progress?.early ?? []) : []))
 
 /** The check-up that is shown, or else the last one of the chosen system or of any; null = it has nothing left to do. */
 const unfinished = computed(() => {
@@ -98,11 +96,6 @@ function openPlan({ id, plan }: CheckupRow): void {
       </template>
     </NoticeBar>
     <MeasuringPanel v-if="checkup.isMeasuring" :progress="checkup.progress" />
-    <PanelBox v-if="early.length > 0" :title="texts.callReport.screen.findings">
-      <ul class="bullets" aria-live="polite">
-        <li v-for="{ id, title } in early" :key="id">{{ translated(title) }}</li>
-      </ul>
-    </PanelBox>
     <!-- The first part of a document is as high as its container, so this element has no fixed height. -->
     <div v-if="document">
       <DocumentView :document="document">

@@ -11,6 +11,9 @@ export type MapPlace = { node: string } | { from: string; to: string }
 export const linkName = ({ from, to }: { from: string; to: string }): string =>
   `${from === USERS ? texts.liveServices.users : from} → ${to}`
 
+/** Returns `web → db` for `web->db`, and the name of a service as it is. */
+export const arrowed = (place: string): string => place.replace('->', ' → ')
+
 /** @param menuOf returns what can be done to a node or a link; nothing = it has no menu */
 export function usePlaceMenu(menuOf: (at: MapPlace) => readonly MenuItem[]) {
   /** the open menu, with the style of an element at its place */

@@ -41,7 +41,7 @@ const onCalls = (target: string, service: Service): Action[] => [
   ...errors(target, service).slice(0, 1),
 ]
 
-const onLink = (from: string, to: string, called: Service): Action[] => [
+export const onLink = (from: string, to: string, called: Pick<Service, 'speaks'>): Action[] => [
   { label: 'slowAnswers', fault: 'latency', target: `${to}->${from}`, values: { latency: '300ms' } },
   { label: 'verySlowAnswers', fault: 'latency', target: `${to}->${from}`, values: { latency: '3s' } },
   { label: 'hang', fault: 'partition', target: `${from}<->${to}`, values: { mode: 'drop' } },
@@ -51,7 +51,7 @@ const onLink = (from: string, to: string, called: Service): Action[] => [
 ]
 
 /** Returns the faults on single calls. There are none for a service whose protocol isn't declared. */
-function errors(target: string, { speaks }: Service): Action[] {
+function errors(target: string, { speaks }: Pick<Service, 'speaks'>): Action[] {
   const { namedBy, hasStatuses, namesStatuses, errorFault } = traitsOf(speaks)
   if (namedBy === null) return []
   const ofStatuses: Action[] = namesStatuses

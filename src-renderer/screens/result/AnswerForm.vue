@@ -8,13 +8,17 @@ import FailureNotice from '../../parts/FailureNotice.vue'
 import { loadable } from '../../stores/engine'
 
 const props = defineProps<{ run: string; question: string }>()
+const emit = defineEmits<{ saved: [] }>()
 const say = texts.openQuestions.screen
 
 const reason = ref('')
 const { value: saved, failure, isLoading, load } = loadable('question:answer')
 const canAnswer = computed(() => reason.value.trim() !== '' && !isLoading.value)
 
-const answer = (isBug: boolean) => load({ run: props.run, question: props.question, isBug, reason: reason.value })
+async function answer(isBug: boolean): Promise<void> {
+  await load({ run: props.run, question: props.question, isBug, reason: reason.value })
+  if (!failure.value) emit('saved')
+}
 </script>
 
 <template>

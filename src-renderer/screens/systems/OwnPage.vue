@@ -1,7 +1,7 @@
-<!-- The page of one of the user's systems: an overview or the text of its description, its trial, and the actions on it. -->
+<!-- The page of one of the user's systems: its map, its requests or the text of its description, and the actions on it. -->
 <script setup lang="ts">
 import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
-import { computed, nextTick, onBeforeUnmount, onMounted, useTemplateRef } from 'vue'
+import { computed, nextTick, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
 import type { OwnSystemText } from '@shared/api/systems'
 import { translated } from '@shared/languages/translated'
 import { startOf } from '@shared/yaml/edit'
@@ -13,12 +13,13 @@ import PanelBox from '../../parts/PanelBox.vue'
 import YamlText from '../../parts/YamlText.vue'
 import { checkup } from '../../stores/checkup'
 import { engine } from '../../stores/engine'
+import { overview } from '../../stores/overview'
 import { ownSystems } from '../../stores/ownSystems'
 import { systemPage } from '../../stores/systemPage'
 import { trial } from '../../stores/trial'
 import type { UsedSystem } from './actions'
 import AddRequests from './AddRequests.vue'
-import LastCheckup from './LastCheckup.vue'
+import SystemOverview from './overview/SystemOverview.vue'
 import RequestList from './RequestList.vue'
 import SystemHeader from './SystemHeader.vue'
 import SystemMap from './SystemMap.vue'
@@ -32,13 +33,23 @@ const text = useTemplateRef('text')
 const saveState = computed(() =>
   ownSystems.isChanged ? t.plans.unsaved : props.file.isComposeFile ? say.noFileYet : t.plans.saved,
 )
-const isOverview = computed(() => systemPage.tab === 'overview')
+const isText = computed(() => systemPage.tab === 'description')
 
 const canTry = computed(() => ownSystems.isValid && !engine.isGone && !trial.isBusy)
 const canRecord = computed(() => ownSystems.valid?.services.some(({ kind }) => kind === 'server'))
 const hasWorked = computed(() => trial.state?.end === 'works' && !trial.isOutdated)
-/** A system is tried first. After that, the check-up is the next step. */
-const isReady = computed(() => (trial.state ? hasWorked.value : checkup.lastOf(props.file.file) !== null))
+/** A system is tried first. After that, the check-up is the next step, until it has found something to work on. */
+const isTried = computed(() => (trial.state ? hasWorked.value : checkup.lastOf(props.file.file) !== null))
+const next = computed(() => {
+  if (overview.entries.length > 0 && systemPage.tab === 'map') return null
+  return systemPage.needsRequests && canRecord.value ? 'record' : isTried.value ? 'checkup' : 'try'
+})
+
+// The map has no room for the steps of a trial.
+watch(
+  () => trial.isBusy,
+  (isBusy) => isBusy && systemPage.tab === 'map' && (systemPage.tab = 'requests'),
+)
 
 /** Saves the description, then performs the action. */
 async function use(action: (system: UsedSystem) => unknown): Promise<void> {
@@ -84,8 +95,9 @@ onBeforeUnmount(() => listeners.abort())
 <template>
   <TabsRoot v-model="systemPage.tab" class="in-column gap-3">
     <SystemHeader :about="file.file">
-      <span class="soft small one-line">{{ saveState }}</span>
+      <span v-if="isText || ownSystems.isChanged" class="soft small one-line">{{ saveState }}</span>
       <button
+        v-if="isText || ownSystems.isChanged"
         type="button"
         class="action"
         :disabled="!ownSystems.isChanged"
@@ -99,24 +111,25 @@ onBeforeUnmount(() => listeners.abort())
       <TabsList class="tab-list">
         <TabsTrigger v-for="(name, tab) in say.tabs" :key="tab" :value="tab" class="tab">{{ name }}</TabsTrigger>
       </TabsList>
-      <UseSystem
-        class="to-end"
-        :description="ownSystems.valid"
-        :use="use"
-        :has-errors="!ownSystems.isValid"
-        :is-ready="isReady"
-      >
+      <UseSystem class="to-end" :use="use" :has-errors="!ownSystems.isValid" :is-ready="next === 'checkup'">
         <button
           type="button"
           class="action"
-          :class="{ primary: !isReady }"
+          :class="{ primary: next === 'try' }"
           :disabled="!canTry"
           aria-keyshortcuts="Control+Enter"
           @click="trial.start()"
         >
           {{ say.trial.start }}
         </button>
-        <button v-if="canRecord" type="button" class="action" :disabled="!canTry" @click="trial.start(true)">
+        <button
+          v-if="canRecord"
+          type="button"
+          class="action"
+          :class="{ primary: next === 'record' }"
+          :disabled="!canTry"
+          @click="trial.start(true)"
+        >
           {{ say.recording.start }}
         </button>
       </UseSystem>
@@ -134,24 +147,26 @@ onBeforeUnmount(() => listeners.abort())
         {{ t.app.failure.dismiss }}
       </button>
     </FailureNotice>
-    <TabsContent :key="systemPage.tab" :value="systemPage.tab" class="page gap-3 grow" :class="systemPage.tab">
+    <TabsContent v-if="systemPage.tab === 'map'" value="map" class="in-column grow">
+      <SystemOverview
+        class="grow"
+        :nodes="ownSystems.valid?.nodes ?? []"
+        :use="use"
+        :is-outdated="!ownSystems.isValid"
+        :show-service="showService"
+      />
+    </TabsContent>
+    <TabsContent v-else :key="systemPage.tab" :value="systemPage.tab" class="page gap-3 grow" :class="systemPage.tab">
       <SystemMap
         class="map"
         :description="ownSystems.valid"
         :nodes="ownSystems.valid?.nodes ?? []"
         :is-outdated="!ownSystems.isValid"
-        :show="showService"
+        @place="showService"
       />
-      <LastCheckup
-        v-if="isOverview"
-        class="checkup"
-        :system="file.file"
-        :has-errors="!ownSystems.isValid"
-        @start="use(({ reference }) => checkup.startFor(reference))"
-      />
-      <PanelBox fill class="content" :title="isOverview ? say.requests.field : undefined">
+      <PanelBox fill class="content" :title="isText ? undefined : say.requests.field">
         <template #aside><AddRequests /></template>
-        <template v-if="!isOverview">
+        <template v-if="isText">
           <div class="tools rigid"><AddRequests /></div>
           <YamlText ref="text" class="grow" :store="ownSystems" />
         </template>
@@ -175,30 +190,14 @@ onBeforeUnmount(() => listeners.abort())
 <style scoped>
 .page.grow {
   display: grid;
-  grid-template-columns: repeat(6, minmax(0, 1fr));
+  grid-template:
+    'content map' clamp(170px, 30%, 320px)
+    'content trial' minmax(0, 1fr) / minmax(0, 1fr) minmax(0, 1fr);
   min-height: 460px;
-}
-
-.overview {
-  grid-template-areas:
-    'map map map map checkup checkup'
-    'content content content trial trial trial';
-  grid-template-rows: clamp(210px, 42%, 400px) minmax(0, 1fr);
-}
-
-.description {
-  grid-template-areas:
-    'content content content map map map'
-    'content content content trial trial trial';
-  grid-template-rows: clamp(190px, 34%, 320px) minmax(0, 1fr);
 }
 
 .map {
   grid-area: map;
-}
-
-.checkup {
-  grid-area: checkup;
 }
 
 .content {

@@ -17,7 +17,7 @@ const { compose, source, template, example } = say.starts
 onMounted(ownSystems.load)
 
 const choose = (from: Parameters<typeof ownSystems.choose>[0]): Promise<void> =>
-  systemPage.openOwn(ownSystems.choose(from))
+  systemPage.openOwn(ownSystems.choose(from), true)
 </script>
 
 <template>

@@ -5,7 +5,8 @@ import { withSystem } from '@shared/plan/editing/fitting'
 import { outlineOf } from '@shared/plan/parse'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { emptyPlan } from '@shared/plan/templates/new-plan'
-import type { Description } from '@shared/descriptions/description'
+import { type Description, namedRequestsOf } from '@shared/descriptions/description'
+import type { CallGraph } from '@shared/services/service'
 import { t } from '../../i18n'
 import { comparison } from '../../stores/comparison'
 import { describedSetup, initialSetup } from '../../stores/comparisonSetup'
@@ -24,6 +25,22 @@ export interface UsedSystem {
   description: Description | null
   /** the links that no request has used in a trial; they get no faults */
   unusedLinks?: readonly string[]
+}
+
+/** Performs an action, once the system is ready for it. */
+export type UseSystem = (action: (system: UsedSystem) => unknown) => void
+
+/** Returns null for a system without services. Until a compose project has run, its links are not known. */
+export function graphOfDescription(description: Description | null): CallGraph | null {
+  if (!description || description.services.length === 0) return null
+  return {
+    services: description.services.map(({ name, description: own, calls }) => ({
+      name,
+      nodes: own.nodes,
+      calls: description.compose?.isSurveyed === false ? [] : calls.map(({ to }) => to),
+    })),
+    entries: [...new Set(namedRequestsOf(description).flatMap(({ to }) => to ?? []))],
+  }
 }
 
 /** @param nodes ignored for a description, which has its own number */

@@ -1,7 +1,8 @@
 /** What a check-up says about `accepted`: the lines to put there, and the entries that had no effect. */
 import { texts } from '../../languages'
 import { editDistance } from '../../yaml/nearest'
-import { idsAmong } from '../accepted'
+import { acceptanceText } from '../../descriptions/sections/accepted'
+import { acceptanceOf, idsAmong } from '../accepted'
 import { type Checkup, isJudged } from '../checkup'
 import { weaknessesOf } from '../harm'
 import type { Weakness } from '../weaknesses'
@@ -16,10 +17,7 @@ export function acceptingSection(checkup: Checkup): Section | null {
   const { accepted, subject } = checkup
   const open = weaknessesOf(checkup).filter((one) => one.confirmed && one.accepted === undefined)
   if (open.length === 0 || !isFileReference(subject.system)) return null
-  const lines = open.map(({ id, finding }) => {
-    const weakness = /^\w[\w:>.+/-]*\w$/.test(id) ? id : JSON.stringify(id)
-    return `  - { weakness: ${weakness},${finding === null ? '' : ` finding: ${finding},`} because: "" }`
-  })
+  const lines = open.map((one) => `  - ${acceptanceText(acceptanceOf(one, ''))}`)
   const text = [...(accepted ? [] : ['accepted:']), ...lines].join('\n')
   return section('accept', say.accepting.title, [note(say.accepting.paste), code(text)], {
     isBelow: true,

@@ -7,13 +7,15 @@ import { type FindingKind, FINDINGS } from '../../vocabulary/checkup'
 
 const { help, twice } = message.checkupReport.description
 
+export const ACCEPTED_LENGTH_MAX = 500
+
 const KEY = 'accepted'
 /** Bounds the search in a file that ends with many comments. */
 const ENDINGS_MAX = 8
 const fields = {
   weakness: text({ help: help.weakness, maxLength: 500 }),
   finding: choice<FindingKind>({ help: help.finding, options: FINDINGS }),
-  because: text({ help: help.because, maxLength: 500 }),
+  because: text({ help: help.because, maxLength: ACCEPTED_LENGTH_MAX }),
 }
 
 export function readAccepted(root: PlanMap): Acceptance[] {
@@ -27,6 +29,12 @@ export function readAccepted(root: PlanMap): Acceptance[] {
     seen.add(weakness)
     return [{ weakness, ...(finding !== null && { finding }), because }]
   })
+}
+
+/** Writes an entry as YAML in one line. */
+export function acceptanceText({ weakness: id, finding, because }: Acceptance): string {
+  const weakness = /^\w[\w:>.+/-]*\w$/.test(id) ? id : JSON.stringify(id)
+  return `{ weakness: ${weakness},${finding ? ` finding: ${finding},` : ''} because: ${JSON.stringify(because)} }`
 }
 
 /**

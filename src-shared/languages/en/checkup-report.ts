@@ -119,6 +119,7 @@ export const checkupReport = {
     inExperiment: (experiment: string, noticed: string) => `In the experiment “${experiment}”: ${noticed}`,
     run: 'Run',
     play: 'Play the run',
+    outcomes: (link: string) => `What users got while the calls on ${link} failed`,
     chart: 'The requests of the run that showed it. The bar above them is the fault.',
   },
 

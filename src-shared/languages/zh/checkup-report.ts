@@ -112,6 +112,7 @@ export const checkupReport: typeof en.checkupReport = {
     inExperiment: (experiment, noticed) => `在实验“${experiment}”中：${noticed}`,
     run: '运行',
     play: '回放这次运行',
+    outcomes: (link) => `${link} 上的调用失败时，用户得到的结果`,
     chart: '暴露该弱点的那次运行中的请求，上方的横条是故障。',
   },
 

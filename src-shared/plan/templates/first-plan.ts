@@ -20,7 +20,7 @@ const PAUSE_S = 8
 /** Hardly anybody has this timeout. With a delay that equals it, chance would decide. */
 const SLOW_MS = 1_700
 
-interface FirstFault {
+export interface FirstFault {
   id: string
   /** the keys of its entry, without `id`, `at` and `for` */
   fault: string
@@ -29,12 +29,14 @@ interface FirstFault {
 /**
  * @param reference the description, as the plan has to name it
  * @param unused the links that no request has used in a trial; they get no faults
+ * @param chosen replace the usual faults
  */
 export function firstPlan(
   description: Description,
   reference: string,
   title: string,
   unused: readonly string[] = [],
+  chosen?: FirstFault[],
 ): string {
   const system = `cluster: { system: ${asYaml(reference)} }`
   const plan = outlineOf(`faultline: 1\n${system}`, () => ({ description }))!.plan!
@@ -48,7 +50,8 @@ export function firstPlan(
   const entries = services.filter((service) => entryServices([service], sendable(plan.workload.requests)).length > 0)
   const reached = Array.from(reachedFrom(plan.cluster, entries), ({ name }) => name)
   const called = inUse.filter(({ name }) => inUse.some((one) => reached.includes(one.name) && one.calls.includes(name)))
-  const faults = called.length > 0 ? faultsOfDependencies(called, inUse) : faultsOfEntry(entries[0] ?? services[0]!)
+  const faults =
+    chosen ?? (called.length > 0 ? faultsOfDependencies(called, inUse) : faultsOfEntry(entries[0] ?? services[0]!))
   const named = namedRequestsOf(description).filter(isMixed)
   const { client } = description
   const mix = client.kind === 'requests' && client.read === null ? ', mix: { put: 100 }' : ''

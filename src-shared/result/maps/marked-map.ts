@@ -4,8 +4,8 @@
  */
 import { markup, type Markup } from '../../markup'
 import type { CallGraph } from '../../services/service'
-import { widthOf } from '../words/width'
-import { ARROW_PX, type Box, type CallPlace, placeServices } from './call-geometry'
+import type { Box } from './call-geometry'
+import { placeWithPlates, plateTextPx } from './plated-geometry'
 import type { Point } from './ring-geometry'
 import { USERS_ICON } from './service-map'
 
@@ -29,8 +29,6 @@ const SIZE = { width: 720, height: 130 }
 const FITTING = { width: 1_000, height: 500 }
 const LARGE_SCALE = 0.85
 const [SEVERE, OTHER] = ['#d92d20', '#b86e00']
-/** as high as a box, so that a label lies level with the service that it leads to */
-const LABEL_ROW_PX = 30
 const NUMBERS_MAX = 3
 const DIGIT_PX = 6
 
@@ -38,56 +36,29 @@ const DIGIT_PX = 6
 export function markedMapSvg({ graph, marks, labels = [], users, caption }: MarkedMap): string {
   const on = (place: string): Marks => marks.filter((mark) => mark.place === place)
   const labelOf = (name: string): Label | undefined => labels.find(({ link }) => link === name)
-  const sizes = new Map(
-    labels.map(({ link, text }) => [link, { width: textPx(text) + numbersPx(on(link)), height: LABEL_ROW_PX }]),
-  )
-  const {
-    width,
-    height,
-    boxes,
-    links,
-    users: entry,
-  } = placeServices(withLabels(graph, sizes), SIZE, sizes.size === 0, sizes)
-  const linkOf = ({ from, to }: CallPlace): string => [from, to].find(labelOf) ?? `${from}->${to}`
-  const lineOf = (link: string, path: string, arrow: string | null): Markup =>
-    drawLine(path, arrow, colourOf(on(link)), labelOf(link)?.isFaint)
-  const plates = boxes.filter(({ name }) => labelOf(name))
-  const services = boxes.filter((box) => !plates.includes(box))
+  const widths = new Map(labels.map(({ link, text }) => [link, plateTextPx(text) + numbersPx(on(link))]))
+  const bare = { ...graph, services: graph.services.map((one) => ({ ...one, nodes: [] })) }
+  const { width, height, boxes: services, links, users: entry } = placeWithPlates(bare, SIZE, widths)
   const isLarge = width > FITTING.width || height > FITTING.height
   const scaled = (px: number): number => Math.round(px * LARGE_SCALE)
   const fixed = isLarge ? markup` class="large" width="${scaled(width)}" height="${scaled(height)}"` : null
   return markup`<svg xmlns="http://www.w3.org/2000/svg"${fixed} viewBox="0 0 ${width} ${height}" role="img" aria-label="${caption}" font-size="12" text-anchor="middle" fill="currentColor">
-${links.map((link) => lineOf(linkOf(link), link.path, labelOf(link.to) ? null : link.arrow))}
-${plates.map((box) => lineOf(box.name, `M${box.x - ARROW_PX} ${box.y + box.height / 2}h${box.width + ARROW_PX}`, null))}
+${links.map(({ name, path, arrow }) => drawLine(path, arrow, colourOf(on(name)), labelOf(name)?.isFaint))}
 <g transform="translate(${entry.labelAt.x} ${entry.labelAt.y})"><path d="${USERS_ICON}" opacity="0.6"/><text y="24">${users}</text></g>
 ${services.map((box) => drawBox(box, colourOf(on(box.name))))}
-${links.flatMap((link) => drawNumbers(on(`${link.from}->${link.to}`), link.label))}
-${plates.flatMap((box) => drawLabel(labelOf(box.name)!, on(box.name), box))}
+${links.flatMap(({ name, centre }) => (widths.has(name) ? drawLabel(labelOf(name)!, on(name), centre) : drawNumbers(on(name), centre)))}
 ${services.flatMap(({ name, x, y, width: boxPx }) => drawNumbers(on(name), { x: x + boxPx / 2, y: y - 2 }))}
 </svg>`.text
-}
-
-/** Puts each label into the graph as a box that its link runs through, so that no label covers another link. */
-function withLabels({ services, entries }: CallGraph, labelled: ReadonlyMap<string, unknown>): CallGraph {
-  const all = services.flatMap(({ name, calls }) => {
-    const steps = calls.map((to) => ({ name: `${name}->${to}`, nodes: [], calls: [to] }))
-    const next = steps.map((step) => (labelled.has(step.name) ? step.name : step.calls[0]!))
-    return [{ name, nodes: [], calls: next }, ...steps.filter((step) => labelled.has(step.name))]
-  })
-  return { services: all, entries }
 }
 
 const colourOf = (marks: Marks): string | null =>
   marks.length === 0 ? null : marks.some(({ isSevere }) => isSevere) ? SEVERE : OTHER
 
-const drawLine = (path: string, arrow: string | null, colour: string | null, isDashed = false): Markup =>
-  markup`<g color="${colour ?? 'inherit'}" opacity="${colour ? 1 : 0.45}"><path d="${path}" fill="none" stroke="currentColor" stroke-width="${colour ? 2.5 : 1.2}"${isDashed ? markup` stroke-dasharray="4 3"` : null}/>${arrow === null ? null : markup`<polygon points="${arrow}" fill="currentColor"/>`}</g>`
+const drawLine = (path: string, arrow: string, colour: string | null, isDashed = false): Markup =>
+  markup`<g color="${colour ?? 'inherit'}" opacity="${colour ? 1 : 0.45}"><path d="${path}" fill="none" stroke="currentColor" stroke-width="${colour ? 2.5 : 1.2}"${isDashed ? markup` stroke-dasharray="4 3"` : null}/><polygon points="${arrow}" fill="currentColor"/></g>`
 
 const drawBox = ({ name, label, labelAt, x, y, width, height }: Box, colour: string | null): Markup =>
   markup`<g><title>${name}</title><rect x="${x}" y="${y}" width="${width}" height="${height}" rx="6" fill-opacity="0.05" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.45}" stroke-width="${colour ? 2 : 1}"/><text x="${labelAt.x}" y="${labelAt.y + 4}">${label}</text></g>`
-
-/** It has room for the widest of the usual fonts. */
-const textPx = (text: string): number => 12 + 6.3 * widthOf(text)
 
 function numbersText(marks: Marks): string {
   const numbers = marks.slice(0, NUMBERS_MAX).map(({ number }) => number)
@@ -97,9 +68,8 @@ function numbersText(marks: Marks): string {
 const numbersPx = (marks: Marks): number => (marks.length === 0 ? 0 : 10 + DIGIT_PX * numbersText(marks).length)
 
 /** Draws the numbers of a link, and its text on a plate beside them. */
-function drawLabel({ link, text, isFaint }: Label, marks: Marks, box: Box): Markup[] {
-  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
-  const [ownPx, marksPx, colour] = [textPx(text), numbersPx(marks), colourOf(marks)]
+function drawLabel({ link, text, isFaint }: Label, marks: Marks, { x, y }: Point): Markup[] {
+  const [ownPx, marksPx, colour] = [plateTextPx(text), numbersPx(marks), colourOf(marks)]
   const widthPx = ownPx + marksPx
   return [
     markup`<g transform="translate(${x} ${y})"><title>${link}</title><rect x="${-widthPx / 2}" y="-8" width="${widthPx}" height="16" rx="8" fill="var(--ground)" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.3}"/><text x="${marksPx / 2}" y="4" font-size="11" opacity="${isFaint ? 0.7 : 1}">${text}</text></g>`,

@@ -6,6 +6,8 @@ import type { IdleConnections, LinkTimeouts, Timeouts, UserOutcome, Wait } from 
 
 const say = message.timeoutReport
 
+type LinkFigures = Pick<LinkTimeouts, 'timeout_ms' | 'calls'>
+
 /** Returns "1.50 s", or "none within 35 s". The time of the latter is rounded down, so that it stays true. */
 export function waitText({ ms, watched_ms: watchedMs }: Pick<Wait, 'ms' | 'watched_ms'>): Message {
   if (ms !== null) return message.numbers.duration(ms)
@@ -13,7 +15,7 @@ export function waitText({ ms, watched_ms: watchedMs }: Pick<Wait, 'ms' | 'watch
 }
 
 /** Returns the longest wait for an answer on a link. Of several without a timeout, it is the one watched least, unless that was canceled. */
-export function linkWaitText({ timeout_ms: ms, calls }: LinkTimeouts): Message {
+export function linkWaitText({ timeout_ms: ms, calls }: LinkFigures): Message {
   if (ms === undefined) return calls[0]?.no_wait ? say.noWait[calls[0].no_wait] : say.notMeasured
   const endless = calls.flatMap(({ waits: { answer } }) => (answer?.ms === null ? answer : []))
   const watched = endless.some(({ seen }) => seen !== 'canceled')
@@ -56,7 +58,7 @@ const SAME_FROM = 0.9
  * Returns "1.50 s × 3", or "15 s, 3 tries on errors". Only attempts that each wait for that timeout multiply it, so
  * those after other failures are named apart.
  */
-export function linkText(link: LinkTimeouts): Message {
+export function linkText(link: LinkFigures): Message {
   const slowest = link.calls.filter(
     ({ waits: { answer } }) => answer && (answer.ms ?? Infinity) >= SAME_FROM * (link.timeout_ms ?? Infinity),
   )

@@ -4,6 +4,7 @@ import { drills } from './drills'
 import { gameDay } from './game-day'
 import { handbook } from './handbook'
 import { live } from './live'
+import { overview } from './overview'
 import { ownSystems } from './own-systems'
 import { plans } from './plans'
 import { repeat } from './repeat'
@@ -22,6 +23,7 @@ export const window = {
   handbook,
   home,
   live,
+  overview,
   ownSystems,
   plans,
   repeat,

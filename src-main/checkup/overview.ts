@@ -1,0 +1,56 @@
+/** Reads what is known about a system from its check-ups, and from its runs that have sent one request at a time. */
+import { hasNoLoad } from '@shared/checkup/checkup'
+import { trackWeaknesses } from '@shared/checkup/history/list'
+import { askedQuestions, measuredLinks, type Overview, valuesKey } from '@shared/checkup/overview/overview'
+import { namesItsFaults } from '@shared/plan/templates/finding-plan'
+import { isUsable } from '@shared/run/evidence'
+import type { RunSummary } from '@shared/run/run-summary'
+import { readYaml } from '@shared/yaml/yaml'
+import type { Store } from '../store/store'
+import { acceptedBy, checkupsOf, identityOf } from './history'
+
+/** Bounds the results that are read for each choice of values. Older ones have long been superseded. */
+const RUNS_MAX = 50
+
+/**
+ * Returns one for each choice of values, the one with the newest check-up first. The default values always have one.
+ * @param system a name, or the whole path of a file
+ */
+export function overviewsOf(store: Store, system: string): Overview[] {
+  const accepted = acceptedBy(system)
+  const groups = Map.groupBy(checkupsOf(store, system), ({ subject }) => valuesKey(subject.set))
+  const defaults = valuesKey([])
+  if (!groups.has(defaults)) groups.set(defaults, [])
+  const runs = store.listRuns(() => false)
+  const own = identityOf(system)
+  return [...groups].map(([key, checkups]) => {
+    const parts = new Set(checkups.flatMap(({ rows }) => rows.filter(hasNoLoad).flatMap((row) => row.runs)))
+    const measurements = runs
+      .filter((one) => parts.has(one.run) || (key === defaults && isSingleRunOf(own, one, store)))
+      .slice(0, RUNS_MAX)
+      .flatMap(({ run, started }) => {
+        const model = store.loadModel(run)
+        return model && isUsable(model.report) ? { ...model.report, started, planText: model.planText } : []
+      })
+    return {
+      system,
+      set: checkups[0]?.subject.set ?? [],
+      weaknesses: trackWeaknesses(checkups, accepted).map(({ known }) => known),
+      links: measuredLinks(measurements),
+      questions: askedQuestions(measurements.filter(({ planText }) => !namesItsFaults(planText))),
+      lastWhole: checkups.find(({ subject }) => !subject.again)?.checkup ?? null,
+      last: checkups[0]?.checkup ?? null,
+    }
+  })
+}
+
+/** Whether a run had no load, belongs to no study, and has changed no setting or variable of the system. */
+function isSingleRunOf(identity: string, { run, part_of: study, figures }: RunSummary, store: Store): boolean {
+  if (study !== undefined || figures?.availability !== null) return false
+  const { cluster = {} } = (readYaml(store.loadHeader(run).header.planText)?.toJS() ?? {}) as WrittenPlan
+  return !cluster.settings && !cluster.env && identityOf(cluster.system ?? '') === identity
+}
+
+interface WrittenPlan {
+  cluster?: { system?: string; settings?: object; env?: object }
+}

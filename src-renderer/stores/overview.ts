@@ -1,0 +1,72 @@
+/** What is known about the system whose page is open, and which weakness, link or service is selected there. */
+import { computed, ref, shallowRef, watch } from 'vue'
+import { acceptanceOf, idsAmong } from '@shared/checkup/accepted'
+import type { KnownWeakness } from '@shared/checkup/history/history'
+import { type Entry, hasKey, isPending, listEntries } from '@shared/checkup/overview/entries'
+import { valuesKey } from '@shared/checkup/overview/overview'
+import { withAcceptance } from '@shared/descriptions/editing/accepted'
+import { t } from '../i18n'
+import { checkup } from './checkup'
+import { loadable } from './engine'
+import { notice } from './notice'
+import { ownSystems } from './ownSystems'
+import { createStore } from './store'
+import { systemPage } from './systemPage'
+
+/** `place`: the name of a link or a service. `checkup`: the summary of the last one */
+export type Selection = { entry: string } | { place: string } | 'checkup'
+
+export const overview = createStore('overview', () => {
+  const loading = loadable('system:overviews')
+  const all = computed(() => loading.value.value ?? [])
+  /** `valuesKey` of the values that the user has chosen; null = those of the newest check-up */
+  const chosenValues = ref<string | null>(null)
+  const chosen = shallowRef<Selection | null>(null)
+
+  /** null = no check-up of this system is in progress */
+  const progress = computed(() =>
+    checkup.isMeasuring && systemPage.shows(checkup.progress!.result.subject.system) ? checkup.progress : null,
+  )
+  const values = computed(() => (progress.value ? valuesKey(progress.value.result.subject.set) : chosenValues.value))
+  const shown = computed(
+    () => all.value.find(({ set }) => values.value === null || valuesKey(set) === values.value) ?? null,
+  )
+  const entries = computed(() => listEntries(shown.value, systemPage.description, progress.value))
+
+  /** Without a choice, it is the worst entry that needs attention, or else the summary. */
+  const selected = computed((): { entry: Entry } | { place: string } | 'checkup' => {
+    const wanted = chosen.value
+    if (wanted === 'checkup' || (wanted && 'place' in wanted)) return wanted
+    const entry = (wanted && entries.value.find((one) => hasKey(one, wanted.entry))) ?? entries.value.find(isPending)
+    return entry ? { entry } : 'checkup'
+  })
+
+  async function load(): Promise<void> {
+    if (systemPage.reference !== null) await loading.load({ system: systemPage.reference })
+  }
+
+  watch(
+    () => systemPage.reference,
+    () => (loading.value.value = chosenValues.value = chosen.value = null),
+    { flush: 'sync' },
+  )
+
+  /** Saves in the description that a weakness is accepted. @param reason null = it is open again */
+  async function accept({ weakness }: KnownWeakness, reason: string | null): Promise<void> {
+    const saved = await ownSystems.settle()
+    if (!saved) return
+    const written = (saved.description.accepted ?? []).map((entry) => entry.weakness)
+    const others = shown.value?.weaknesses.map((one) => one.weakness) ?? []
+    const added = reason === null ? null : acceptanceOf(weakness, reason.trim())
+    const edited = withAcceptance(ownSystems.text, idsAmong(written, weakness, others), added)
+    if (edited === null) {
+      notice.failure = { code: 'usage', message: t.overview.weakness.cannotEdit, remedy: null }
+      return
+    }
+    chosen.value = { entry: weakness.id }
+    ownSystems.change(edited)
+    await ownSystems.save()
+  }
+
+  return { all, shown, failure: loading.failure, chosenValues, chosen, selected, entries, progress, load, accept }
+})

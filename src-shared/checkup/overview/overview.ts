@@ -1,0 +1,75 @@
+/** What is known about a system today: its weaknesses, the figures of its links, and its open questions. */
+import type { EffectQuestion } from '../../call-by-call/effects'
+import type { Report } from '../../run/report'
+import { figuresOf, type LinkTimeouts, longestTimeout, type Timeouts } from '../../timeouts/timeouts'
+import type { WeaknessList } from '../history/history'
+
+/** Each choice of values for `--set` has its own. */
+export interface Overview extends WeaknessList {
+  links: MeasuredLink[]
+  questions: AskedQuestion[]
+  /** the ids of its newest check-up that is no recheck, and of the newest of any kind; null = there is none */
+  lastWhole: string | null
+  last: string | null
+}
+
+export interface MeasuredLink extends Pick<LinkTimeouts, 'link' | 'timeout_ms' | 'calls'> {
+  /** the newest run that has measured it */
+  run: string
+  started: string
+}
+
+export interface AskedQuestion {
+  run: string
+  question: EffectQuestion
+}
+
+/** A run that has sent one request at a time. */
+export type Measurement = Pick<Report, 'run' | 'timeouts' | 'effects'> & { started: string }
+
+/**
+ * Returns the newest figures of each call. A recheck sends only some requests, so the calls of the others keep their
+ * earlier figures. Otherwise a link would seem to have a timeout as soon as one of its calls has one.
+ *
+ * @param runs the newest first
+ */
+export function measuredLinks(runs: readonly Measurement[]): MeasuredLink[] {
+  const all = runs.flatMap(({ run, started, timeouts }) =>
+    (timeouts?.links ?? []).map((figures) => ({ run, started, timeouts: timeouts!, figures })),
+  )
+  return [...Map.groupBy(all, ({ figures }) => figures.link)].map(([link, own]) => {
+    const calls = own.flatMap(({ figures }, at) =>
+      figures.calls.filter((call) => !own.slice(0, at).some((newer) => supersedes(newer.timeouts, call))),
+    )
+    return { link, run: own[0]!.run, started: own[0]!.started, ...longestTimeout(calls), calls }
+  })
+}
+
+/** A call that its request no longer makes is superseded too. */
+const supersedes = (newer: Timeouts, call: LinkTimeouts['calls'][number]): boolean =>
+  figuresOf(newer, call) !== undefined || newer.requests.some(({ name }) => name === call.request)
+
+/**
+ * Returns the questions of each request from the newest whole search of it, and from the unfinished ones since.
+ * @param runs the newest first, without those that only repeat given faults
+ */
+export function askedQuestions(runs: readonly Measurement[]): AskedQuestion[] {
+  const searched = new Set<string>()
+  const asked = new Map<string, AskedQuestion>()
+  for (const { run, effects } of runs) {
+    for (const question of effects?.questions ?? []) {
+      const key = JSON.stringify([question.request, question.entry])
+      if (!searched.has(question.request) && !asked.has(key)) asked.set(key, { run, question })
+    }
+    for (const { name, footprint, not_tried: left } of effects?.requests ?? [])
+      if (footprint !== null && left === 0) searched.add(name)
+  }
+  return [...asked.values()]
+}
+
+/** Other values can switch a weakness on or off, so they make another system. Their order and the seed don't. */
+export function valuesKey(set: readonly string[]): string {
+  const values = new Map(set.map((one) => [one.split('=')[0]!.trim(), one.slice(one.indexOf('=') + 1).trim()]))
+  values.delete('seed')
+  return JSON.stringify([...values].sort(([a], [b]) => a.localeCompare(b)))
+}
