@@ -55,7 +55,7 @@ export const helpOf = (name: VerbName, verb: Verb): string =>
   ])
 
 /** Returns the actions, arguments and options of a verb. @param common options that follow those of the first form */
-export function tablesOf(name: VerbName, verb: Verb, common: Options = {}): { heading: string; rows: HelpRow[] }[] {
+function tablesOf(name: VerbName, verb: Verb, common: Options): { heading: string; rows: HelpRow[] }[] {
   const forms = listedForms(verb)
   const [first, ...others] = forms.map((form) => ({ action: form.action, rows: optionRows(form) }))
   const isInFirst = (row: HelpRow): boolean => first!.rows.some((one) => one.join() === row.join())

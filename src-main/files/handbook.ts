@@ -14,6 +14,7 @@ export interface Page {
 
 /** Pages of earlier releases that are now sections of another page. Their names lead to that page. */
 const MERGED_INTO = new Map([
+  ['game-days', 'drills'],
   ['etcd', 'clusters'],
   ['telemetry', 'clusters'],
   ['simulator', 'raft'],

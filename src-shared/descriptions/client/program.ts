@@ -1,7 +1,7 @@
 /**
  * The protocol of client programs. A program reads one request a line from standard input, and answers each with a line
  * on standard output.
- * Both are JSON. `resources/handbook/guides/systems.md` explains it to those who write one.
+ * Both are JSON. `resources/handbook/reference/nodes.md` explains it to those who write one.
  */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'

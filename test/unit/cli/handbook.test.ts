@@ -11,7 +11,8 @@ const RELEASED = `architecture beyond checkup checkup-results clients clusters c
   linearizability macos plan-keys plans reports requests scenarios services simulator slos systems
   telemetry throughput tutorial verbs which-timeout window
   call-by-call calls-measured checkup-experiments checkup-weaknesses compose drafts drill-course effects game-days
-  limits parts protocols raft start third-parties timeout-values timeouts timeouts-measured`.split(/\s+/)
+  limits parts protocols raft start third-parties timeout-values timeouts timeouts-measured
+  drill-rules gate-rules nodes plan-sections trust`.split(/\s+/)
 const RELEASED_IN_CHINESE = `beyond call-by-call checkup checkup-experiments checkup-weaknesses compare compose drafts
   drills effects faults game-days gate limits parts plans protocols requests services start systems third-parties
   timeout-values timeouts tutorial which-timeout window`.split(/\s+/)
@@ -26,6 +27,7 @@ it.each(RELEASED)('the released name %s leads to a page, which is Chinese if it 
 })
 
 it.each([
+  ['game-days', 'Game days'],
   ['etcd', 'Real etcd'],
   ['telemetry', 'Traces, logs and Prometheus'],
   ['simulator', 'The simulator'],
