@@ -21,6 +21,7 @@ const MERGED_INTO = new Map([
   ['elections', 'raft'],
   ['throughput', 'raft'],
   ['macos', 'limits'],
+  ['timeout-values', 'timeouts'],
 ])
 
 /** a row of the index, such as `| [Plans](guides/plans.md) |` */
