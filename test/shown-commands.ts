@@ -43,7 +43,7 @@ export const filesIn = (folder: string): string[] =>
 export function wordsOf(command: string): string[] {
   const text = command
     .replaceAll(/\$\{[^}]*\}/g, '1')
-    .replace(/\s(?:#|\||>|&&|&(?=\s|$)|← ).*$/, '')
+    .replace(/\s(?:#|\\?\||>|&&|&(?=\s|$)|← ).*$/, '')
     .replace(/\\$| {2,}.*$/, '')
   return (text.match(/(?:'[^']*'|"[^"]*"|[^\s'"])+/g) ?? []).map((word) => word.replaceAll(/['"]/g, ''))
 }
