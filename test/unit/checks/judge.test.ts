@@ -34,7 +34,7 @@ describe('each … then', () => {
     const { summary, around, examples } = judged(STAYS, { requests, readings }, CRASH)
     expect(String(summary)).toBe(
       '4 of 200 acknowledged order requests still lacked their effect 1 s after the load (404 Not Found). ' +
-        '3 were acknowledged from 7.70 s to 7.90 s, in the 300 ms before crash. 1 was acknowledged at 9.00 s, during crash.',
+        '3 were acknowledged from 7.70 s to 7.90 s, in the 300 ms before the fault. 1 was acknowledged at 9.00 s, during the fault.',
     )
     expect(around.map(({ when, violations }) => [when, violations])).toEqual([
       ['before', 3],
