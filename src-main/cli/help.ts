@@ -40,9 +40,9 @@ export function overview(): string {
   ])
 }
 
-export type HelpRow = [name: string, text: string]
+type HelpRow = [name: string, text: string]
 
-export const exitRows = (): HelpRow[] =>
+const exitRows = (): HelpRow[] =>
   Object.entries(say.exits).map(([name, text]) => [String(EXIT[name as keyof typeof say.exits]), text])
 
 export const helpOf = (name: VerbName, verb: Verb): string =>

@@ -12,7 +12,7 @@ const RELEASED = `architecture beyond checkup checkup-results clients clusters c
   telemetry throughput tutorial verbs which-timeout window
   call-by-call calls-measured checkup-experiments checkup-weaknesses compose drafts drill-course effects game-days
   limits parts protocols raft start third-parties timeout-values timeouts timeouts-measured
-  drill-rules gate-rules nodes plan-sections trust`.split(/\s+/)
+  decisions drill-rules gate-rules nodes plan-sections trust`.split(/\s+/)
 const RELEASED_IN_CHINESE = `beyond call-by-call checkup checkup-experiments checkup-weaknesses compare compose drafts
   drills effects faults game-days gate limits parts plans protocols requests services start systems third-parties
   timeout-values timeouts tutorial which-timeout window`.split(/\s+/)
