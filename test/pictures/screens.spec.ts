@@ -4,11 +4,24 @@ import type { Page } from '@playwright/test'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { endTheIncident, fixTheShop, playUntilUpdate, write } from '../e2e/game-day'
 import { expect, startSample, test as testInOwnWindow, testInSharedWindow as test } from '../e2e/lab'
+import { openBuiltIn } from '../e2e/screens'
 
 async function take(page: Page, name: string): Promise<void> {
   await page.mouse.move(0, 0)
   await page.screenshot({ path: inRoot('resources/screenshots', `${name}.png`), animations: 'disabled' })
 }
+
+test('system: the ticket shop after a check-up', async ({ lab: { page } }) => {
+  await openBuiltIn(page, 'Ticket shop')
+  await page.getByRole('button', { name: 'Start check-up' }).click()
+  await expect(page.getByRole('list', { name: 'Just found' })).toContainText('twice', { timeout: 400_000 })
+  await page.getByRole('button', { name: /twice/ }).last().click()
+  await expect(page.getByRole('button', { name: 'Open run' })).toBeVisible({ timeout: 400_000 })
+  await page.getByRole('button', { name: 'Stop', exact: true }).click() // the experiments under load take minutes
+  await expect(page.getByRole('button', { name: 'Check again', exact: true })).toBeVisible()
+  await expect(page.getByText('Usual remedy')).toBeAttached()
+  await take(page, 'system')
+})
 
 test('result: the sample has held', async ({ lab: { page } }) => {
   await startSample(page)

@@ -5,7 +5,7 @@ import { listedIn } from '@shared/checkup/harm'
 import { trackWeaknesses } from '@shared/checkup/history/list'
 import { listEntries } from '@shared/checkup/overview/entries'
 import { askedQuestions, measuredLinks } from '@shared/checkup/overview/overview'
-import { placeOf } from '@shared/checkup/places'
+import { placeOnMap } from '@shared/checkup/document/map'
 import { withAcceptance } from '@shared/descriptions/editing/accepted'
 import { parsePlan } from '@shared/plan/parse'
 import { linkNames } from '@shared/plan/topology/services'
@@ -71,7 +71,7 @@ it.each([
     { name: 'db', nodes: ['db1', 'db2'], calls: [] },
     { name: 'web', nodes: ['web'], calls: ['db'] },
   ]
-  expect(placeOf(weakness, { services, entries: ['web'] })).toBe(place)
+  expect(placeOnMap(weakness, { services, entries: ['web'] })).toBe(place)
 })
 
 describe('accepting a weakness', () => {

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, provide, watch } from 'vue'
 import { isPending } from '@shared/checkup/overview/entries'
-import { placeOf } from '@shared/checkup/places'
+import { placeOnMap } from '@shared/checkup/document/map'
 import { LINKS } from '../../../document/links'
 import { t } from '../../../i18n'
 import FailureNotice from '../../../parts/FailureNotice.vue'
@@ -34,7 +34,7 @@ watch(() => [systemPage.reference, ownSystems.file?.version, checkup.stored, liv
 const graph = computed(() => graphOfDescription(systemPage.description))
 const marks = computed(() =>
   graph.value
-    ? overview.entries.filter(isPending).map((entry) => ({ entry, place: placeOf(entry, graph.value!) }))
+    ? overview.entries.filter(isPending).map((entry) => ({ entry, place: placeOnMap(entry, graph.value!)! }))
     : [],
 )
 const entry = computed(() =>
