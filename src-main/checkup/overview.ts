@@ -32,12 +32,16 @@ export function overviewsOf(store: Store, system: string): Overview[] {
         const model = store.loadModel(run)
         return model && isUsable(model.report) ? { ...model.report, started, planText: model.planText } : []
       })
+    const searches = measurements.filter(({ effects, planText }) => effects && !namesItsFaults(planText))
+    const [search] = searches
+    const findings = search && !parts.has(search.run) ? search.effects!.findings.length : 0
     return {
       system,
       set: checkups[0]?.subject.set ?? [],
       weaknesses: trackWeaknesses(checkups, accepted).map(({ known }) => known),
       links: measuredLinks(measurements),
-      questions: askedQuestions(measurements.filter(({ planText }) => !namesItsFaults(planText))),
+      questions: askedQuestions(searches),
+      search: findings > 0 ? { run: search!.run, findings } : null,
       lastWhole: checkups.find(({ subject }) => !subject.again)?.checkup ?? null,
       last: checkups[0]?.checkup ?? null,
     }

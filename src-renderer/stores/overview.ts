@@ -37,7 +37,8 @@ export const overview = createStore('overview', () => {
   const selected = computed((): { entry: Entry } | { place: string } | 'checkup' => {
     const wanted = chosen.value
     if (wanted === 'checkup' || (wanted && 'place' in wanted)) return wanted
-    const entry = (wanted && entries.value.find((one) => hasKey(one, wanted.entry))) ?? entries.value.find(isPending)
+    const alike = entries.value.filter((one) => wanted && hasKey(one, wanted.entry))
+    const entry = alike.find(({ key }) => key === wanted?.entry) ?? alike[0] ?? entries.value.find(isPending)
     return entry ? { entry } : 'checkup'
   })
 
@@ -51,12 +52,15 @@ export const overview = createStore('overview', () => {
     { flush: 'sync' },
   )
 
+  // The findings of a check-up stay in view when it ends.
+  watch(values, (now) => progress.value && (chosenValues.value = now))
+
   /** Saves in the description that a weakness is accepted. @param reason null = it is open again */
   async function accept({ weakness }: KnownWeakness, reason: string | null): Promise<void> {
+    const others = shown.value?.weaknesses.map((one) => one.weakness) ?? []
     const saved = await ownSystems.settle()
     if (!saved) return
     const written = (saved.description.accepted ?? []).map((entry) => entry.weakness)
-    const others = shown.value?.weaknesses.map((one) => one.weakness) ?? []
     const added = reason === null ? null : acceptanceOf(weakness, reason.trim())
     const edited = withAcceptance(ownSystems.text, idsAmong(written, weakness, others), added)
     if (edited === null) {

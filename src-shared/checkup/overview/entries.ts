@@ -53,7 +53,8 @@ export const hasKey = (entry: Entry, key: string): boolean =>
   (entry.kind === 'known' && [...entry.known.earlier_ids, ...(entry.known.weakness.other_ids ?? [])].includes(key))
 
 /** Whether somebody still has to act on it. Only these are marked on the map. */
-export const isPending = ({ state }: Entry): boolean => state === 'found' || state === 'open' || state === 'question'
+export const isPending = (entry: Entry): boolean =>
+  entry.kind === 'question' ? !entry.answer || entry.answer.bug === true : entry.state === 'found' || entry.state === 'open'
 
 const placed = ({ link, service, title }: Pick<Weakness, 'link' | 'service'> & { title: Text }) => ({
   ...(link !== undefined && { link }),

@@ -8,6 +8,8 @@ import type { WeaknessList } from '../history/history'
 export interface Overview extends WeaknessList {
   links: MeasuredLink[]
   questions: AskedQuestion[]
+  /** the newest search call by call, if it was no part of a check-up and has findings. The list lacks those */
+  search: { run: string; findings: number } | null
   /** the ids of its newest check-up that is no recheck, and of the newest of any kind; null = there is none */
   lastWhole: string | null
   last: string | null
@@ -46,8 +48,11 @@ export function measuredLinks(runs: readonly Measurement[]): MeasuredLink[] {
 }
 
 /** A call that its request no longer makes is superseded too. */
-const supersedes = (newer: Timeouts, call: LinkTimeouts['calls'][number]): boolean =>
-  figuresOf(newer, call) !== undefined || newer.requests.some(({ name }) => name === call.request)
+function supersedes(newer: Timeouts, old: LinkTimeouts['calls'][number]): boolean {
+  const traced = newer.requests.find(({ name }) => name === old.request)
+  const isMade = traced?.calls.some(({ link, call }) => link === old.link && call === old.call)
+  return figuresOf(newer, old) !== undefined || isMade === false
+}
 
 /**
  * Returns the questions of each request from the newest whole search of it, and from the unfinished ones since.

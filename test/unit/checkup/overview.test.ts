@@ -18,9 +18,9 @@ describe('the figures of a link', () => {
     ...{ link: 'web->api', call: `GET /${request}`, request },
     waits: { answer: { ms } },
   })
-  const run = (id: string, calls: ReturnType<typeof call>[], requests = calls.map(({ request }) => request)) => ({
+  const run = (id: string, calls: ReturnType<typeof call>[], requests = calls.map(({ request }) => request), made = calls) => ({
     run: id,
-    timeouts: { links: [{ link: 'web->api', protocol: 'http', calls }], requests: requests.map((name) => ({ name })) },
+    timeouts: { links: [{ link: 'web->api', protocol: 'http', calls }], requests: requests.map((name) => ({ name, calls: made.filter(({ request }) => request === name) })) },
   })
   const whole = run('whole', [call('a', null), call('b', 2_000)])
 
@@ -28,6 +28,7 @@ describe('the figures of a link', () => {
     ['follow a fix', [run('again', [call('a', 3_000)]), whole], 3_000],
     ['keep the longer timeout of a call that was not checked again', [run('again', [call('a', 500)]), whole], 2_000],
     ['still lack a timeout if another call has got one', [run('again', [call('b', 500)]), whole], null],
+    ['keep a call that a budget has left out', [run('again', [call('b', 500)], ['a', 'b'], [call('a', 0)]), whole], null],
     ['forget a call that its request no longer makes', [run('again', [call('b', 500)], ['a', 'b']), whole], 500],
   ])('%s', (_, runs, ms) => {
     expect(measuredLinks(runs)).toMatchObject([{ link: 'web->api', run: 'again', timeout_ms: ms }])

@@ -17,6 +17,9 @@ const { value: last } = loaded('checkup:result', () => {
   const id = overview.shown?.lastWhole
   return id && !overview.progress ? { checkup: id } : null
 })
+const goneSince = computed(
+  () => overview.shown?.weaknesses.filter(({ state, ended }) => state === 'gone' && ended!.started > (last.value?.started ?? '')).length ?? 0,
+)
 const gaps = computed(() => [...(last.value?.blind_spots ?? []), ...(last.value?.not_examined ?? [])])
 const sentences = computed(() => [...new Set(gaps.value.map(({ sentence }) => translated(sentence)))])
 </script>
@@ -25,6 +28,7 @@ const sentences = computed(() => [...new Set(gaps.value.map(({ sentence }) => tr
   <template v-if="last">
     <h2>{{ grammar.labelled(say.last, localTime(last.started)) }}</h2>
     <BlockView :block="verdictOf(last, { isBrief: true })" />
+    <p v-if="goneSince > 0">{{ say.goneSince(goneSince) }}</p>
     <p v-for="(why, i) in last.invalid" :key="i" class="caution">{{ translated(why) }}</p>
     <template v-if="sentences.length > 0">
       <h3>{{ say.notExamined }}</h3>

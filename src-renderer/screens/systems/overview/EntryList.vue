@@ -4,6 +4,7 @@ import { computed, nextTick, useTemplateRef, watch } from 'vue'
 import { texts } from '@shared/languages'
 import { t } from '../../../i18n'
 import { overview } from '../../../stores/overview'
+import { result } from '../../../stores/result'
 import CheckAgain from '../../checkup/CheckAgain.vue'
 import EntryButton from './EntryButton.vue'
 
@@ -12,7 +13,8 @@ const props = defineProps<{ selected: string | null }>()
 const groups = computed(() => Map.groupBy(overview.entries, ({ state }) => state))
 const emptyText = computed(() => {
   if (overview.progress) return t.overview.checkup.searching
-  return overview.shown?.last ? texts.recheck.list.empty : t.overview.checkup.none
+  if (!overview.shown) return ''
+  return overview.shown.last ? texts.recheck.list.empty : t.overview.checkup.none
 })
 
 const root = useTemplateRef('root')
@@ -40,6 +42,11 @@ async function move(step: 1 | -1): Promise<void> {
     @keydown.down.prevent="move(1)"
     @keydown.up.prevent="move(-1)"
   >
+    <p v-if="overview.shown?.search" class="caution">
+      <button type="button" class="link" @click="result.open(overview.shown.search.run)">
+        {{ t.overview.search(overview.shown.search.findings) }}
+      </button>
+    </p>
     <template v-for="[state, entries] in groups" :key="state">
       <header class="in-line gap-2">
         <h2>{{ t.overview.states[state] }}</h2>

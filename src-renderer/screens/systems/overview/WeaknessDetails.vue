@@ -11,6 +11,7 @@ import { localTime } from '@shared/result/words/numbers'
 import BlockView from '../../../document/BlockView.vue'
 import TextView from '../../../document/TextView.vue'
 import { t } from '../../../i18n'
+import { checkup } from '../../../stores/checkup'
 import { loaded } from '../../../stores/engine'
 import { overview } from '../../../stores/overview'
 import { ownSystems } from '../../../stores/ownSystems'
@@ -91,6 +92,9 @@ const answer = computed(() => {
   <AcceptForm v-if="isAccepting && entry.state === 'open'" :known="known!" @done="isAccepting = false" />
   <p v-if="answer" class="answer" :class="`tone-${answer.tone}`" role="status">
     <strong>{{ answer.text }}</strong> <span>{{ answer.sentence }}</span>
+    <button v-if="known?.ended" type="button" class="link" @click="checkup.open(known.ended.checkup)">
+      {{ t.overview.checkup.open }}
+    </button>
   </p>
   <p v-if="weakness?.accepted !== undefined" class="selectable">
     {{ grammar.labelled(t.overview.states.accepted, weakness.accepted) }}
@@ -121,6 +125,7 @@ header,
 }
 
 .answer span {
+  margin-right: var(--gap-2);
   color: var(--text);
 }
 </style>

@@ -1,5 +1,6 @@
 /** Texts of the map on a system's page, of its list, and of the details beside that. */
 import type { EntryState } from '../../../vocabulary/checkup'
+import { plural } from '../grammar'
 import { recheck } from '../recheck'
 
 const { expected: _, ...known } = recheck.list.states
@@ -12,7 +13,9 @@ export const overview = {
   details: 'Details',
   legend: 'A link shows its longest timeout, and its attempts if it retries. Click a link, a service or a number.',
   moreMarks: (count: number, place: string) => `${count} more at ${place}`,
+  search: (findings: number) => `The last run of call by call has ${plural(findings, 'finding')}.`,
   checkup: {
+    goneSince: (count: number) => `Since then, ${plural(count, 'weakness has', 'weaknesses have')} gone.`,
     last: 'Last check-up',
     none: 'No check-up yet',
     what: 'A check-up tries what usually goes wrong. Its findings appear on the map, and each link gets its timeout.',
@@ -48,7 +51,7 @@ export const overview = {
       silence: 'Attempts after silence',
       error: 'Attempts after an error',
     },
-    measured: (time: string) => `Measured ${time}`,
+    measured: (time: string) => `Last measured ${time}`,
     notMeasured: 'A check-up measures the calls of this link, with their timeouts and attempts.',
     compare: 'Compare values',
     break: 'Break it',

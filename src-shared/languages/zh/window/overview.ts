@@ -9,7 +9,9 @@ export const overview: typeof en.overview = {
   details: '详情',
   legend: '链路上标有最长的超时；会重试的链路还标有尝试次数。可以点击链路、服务或序号。',
   moreMarks: (count, place) => `${place} 上还有 ${count} 项`,
+  search: (findings) => `最近一次逐个调用有 ${findings} 项发现。`,
   checkup: {
+    goneSince: (count) => `此后已消除 ${count} 个弱点。`,
     last: '最近一次体检',
     none: '还没有体检过',
     what: '体检会逐一尝试常见故障。发现的弱点会出现在图上，每条链路也会标出超时。',
@@ -44,7 +46,7 @@ export const overview: typeof en.overview = {
       silence: '无响应时的尝试次数',
       error: '出错时的尝试次数',
     },
-    measured: (time) => `测量于 ${time}`,
+    measured: (time) => `最近测量于 ${time}`,
     notMeasured: '体检会测量这条链路上的调用，以及它们的超时和尝试次数。',
     compare: '对比取值',
     break: '注入故障',
