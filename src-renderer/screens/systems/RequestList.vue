@@ -29,7 +29,8 @@ const rows = computed((): { name: string; sent: string | null; to?: string | nul
     name,
     sent: http && `${http.method} ${http.path}`,
     to,
-    ...(!isSetup && { isInLoad: weight > 0 }),
+    // A checkbox would forget any other weight.
+    ...(!isSetup && { isInLoad: weight > 0, hasOwnWeight: weight !== 0 && weight !== 1 }),
   }))
 })
 const hasServices = computed(() => rows.value.some(({ to }) => to))
@@ -78,13 +79,13 @@ function edit(event: Event, name: string, change: (text: string) => string): voi
         </tr>
       </thead>
       <tbody>
-        <tr v-for="{ name, sent, to, isInLoad } in rows" :key="name">
+        <tr v-for="{ name, sent, to, isInLoad, hasOwnWeight } in rows" :key="name">
           <td v-if="isEditable">
             <input
               v-if="isInLoad !== undefined"
               type="checkbox"
               :checked="isInLoad"
-              :disabled="isLocked"
+              :disabled="isLocked || hasOwnWeight"
               :aria-label="say.inLoadOf(name)"
               @click="edit($event, name, (text) => withRequestInLoad(text, name, !isInLoad))"
             />

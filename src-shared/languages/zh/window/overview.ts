@@ -48,7 +48,7 @@ export const overview: typeof en.overview = {
     },
     measured: (time) => `最近测量于 ${time}`,
     notMeasured: '体检会测量这条链路上的调用，以及它们的超时和尝试次数。',
-    compare: '对比取值',
+    compare: '比较取值',
     break: '注入故障',
     breakTitle: (link, fault) => `${link}：${fault}`,
   },
