@@ -19,7 +19,7 @@ const say = t.ownSystems.requests
 const textOf = (ask: Ask): string => (ask.kind === 'http' ? `${ask.method} ${ask.path}` : ask.send.trim())
 
 /** `sent`: null = it has no text to show. `isInLoad`: absent = it is sent when another request needs it */
-const rows = computed((): { name: string; sent: string | null; to?: string | null; isInLoad?: boolean }[] => {
+const rows = computed((): { name: string; sent: string | null; to?: string | null; isInLoad?: boolean; hasOwnWeight?: boolean }[] => {
   const { description } = props
   if (description?.client.kind === 'requests') {
     const { write, read } = description.client

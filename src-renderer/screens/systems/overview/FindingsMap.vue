@@ -57,7 +57,8 @@ const plates = computed(() => {
   return new Map(
     (findings ? linkNames(graph) : []).map((name) => {
       const measured = findings!.links.find(({ link }) => link === name)
-      const text = measured ? translated(linkText(measured)) : texts.timeoutReport.notMeasured
+      const missing = findings!.isMeasuring ? t.overview.link.measuring : texts.timeoutReport.notMeasured
+      const text = measured ? translated(linkText(measured)) : missing
       const [marks, textPx] = [marksAt(name), plateTextPx(text)]
       return [name, { text, textPx, marks, isMeasured: !!measured, widthPx: textPx + marks.length * MARK_PX }]
     }),

@@ -57,6 +57,7 @@ const atPlace = computed(() => marks.value.filter((mark) => mark.place === place
       :findings="{
         links: overview.shown?.links ?? [],
         marks,
+        isMeasuring: overview.progress !== null,
         tried: overview.progress?.trying?.places ?? [],
         selected: entry?.key ?? place,
       }"
@@ -102,6 +103,7 @@ const atPlace = computed(() => marks.value.filter((mark) => mark.place === place
 .details {
   padding: var(--gap-3) var(--gap-4);
   overflow: auto;
+  --surface: var(--panel);
   outline-offset: -2px;
 }
 

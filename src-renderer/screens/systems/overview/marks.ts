@@ -6,6 +6,8 @@ export interface MapFindings {
   links: readonly MeasuredLink[]
   /** `place`: the name of a link or a service */
   marks: readonly { entry: Entry; place: string }[]
+  /** A check-up is in progress. The links get their figures at its end */
+  isMeasuring: boolean
   /** the places that a check-up is breaking */
   tried: readonly string[]
   /** the key of an entry, or a place */

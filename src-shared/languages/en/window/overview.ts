@@ -52,6 +52,7 @@ export const overview = {
       error: 'Attempts after an error',
     },
     measured: (time: string) => `Last measured ${time}`,
+    measuring: 'measuring…',
     notMeasured: 'A check-up measures the calls of this link, with their timeouts and attempts.',
     compare: 'Compare values',
     break: 'Break it',
