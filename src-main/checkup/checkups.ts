@@ -1,4 +1,5 @@
 /** Makes the study of a check-up, and reads the stored ones. */
+import { homedir } from 'node:os'
 import type { CheckupPreview } from '@shared/api/checkups'
 import { FaultlineError } from '@shared/failure'
 import { texts } from '@shared/languages'
@@ -26,6 +27,7 @@ import type { Store } from '../store/store'
 import { powerCutRefusal } from '../faults/power-cut'
 import { systemsFrom } from '../applications/loading/read-system'
 import type { DataFolder } from '../lab/processes/paths'
+import type { Continuing } from '../studies/continuing'
 import { RunStudy, type RunStudyRequest } from '../studies/run-study'
 import { checkedPlan, type ChosenSystem, systemPlanText, wholeReference } from '../plans/system-plan'
 import { locateSystem } from '../systems'
@@ -190,3 +192,19 @@ export const listCheckups = (store: Store): CheckupEntry[] =>
       is_recheck: again && true,
     }
   })
+
+/** The same, and says of each unfinished one whether it can be continued. */
+export async function listWithContinuing(
+  store: Store,
+  data: DataFolder,
+  continuing: Continuing,
+): Promise<CheckupEntry[]> {
+  const entries = listCheckups(store)
+  for (const entry of entries.filter(({ end, left_out }) => end !== 'COMPLETED' || left_out !== undefined)) {
+    const continued = entry.checkup
+    const create = async () =>
+      checkupStudy(await examineSystem(subjectOf(store, continued), homedir(), data), [], { store, data, continued })
+    Object.assign(entry, await continuing.ask(continued, entry, create))
+  }
+  return entries
+}

@@ -4,11 +4,13 @@ import { listedIn } from '@shared/checkup/harm'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { reasonOf } from '@shared/result/outcome'
+import { currentText } from '@shared/result/words/study-progress'
 import { isDisturbed, isUsable } from '@shared/run/evidence'
 import type { LiveFrame } from '@shared/run/live'
-import type { StudyRun } from '@shared/run/studies/study'
+import type { StudyProgress, StudyRun } from '@shared/run/studies/study'
 import { leavesUnverified } from '../checkup/blind-spots'
 import { countsOf, doubtOf, isClean, isUnexercised, wasNoticed } from '../checkup/findings'
+import { experimentOf } from '../run/archive/result-list'
 import type { News } from './studying'
 
 const { verb: say, page } = texts.checkups
@@ -44,8 +46,10 @@ function liveNewsOf({ capabilities, callByCall, weaknesses = [] }: LiveFrame): N
   return [progress.search, ...titles.map(progress.found)].map((line) => told(line))
 }
 
-function lineOf(run: StudyRun, number: number, of: number): string {
-  return say.ran(number, of, run.variant, inShort(run))
+function lineOf(run: StudyRun, now: Pick<StudyProgress, 'kind' | 'done' | 'of'>, before: Checkup): string {
+  const names = new Map(before.rows.map(({ id, name }) => [id, translated(name)]))
+  const name = experimentOf({ variant: run.variant, title: run.report.plan.title }, names)
+  return say.ran(currentText(now), name, inShort(run))
 }
 
 function inShort(run: StudyRun): string {
@@ -62,7 +66,7 @@ function inShort(run: StudyRun): string {
   if (findings.length > 0) return texts.grammar.series(findings)
   if (isClean(run)) {
     const state = run.report.blind_spots?.some(leavesUnverified) ? 'unverified' : 'survived'
-    return run.report.faults.length === 0 ? page.works : wasNoticed(run) ? say.noticed : page.states[state]
+    return run.report.faults.length === 0 ? say.works : wasNoticed(run) ? say.noticed : page.states[state]
   }
   if (isUnexercised(run)) return translated(doubtOf(run))
   return texts.grammar.noted(isDisturbed(run.report) ? say.disturbed : page.states.unknown, translated(doubtOf(run)))

@@ -75,7 +75,7 @@ export class Progress {
   /** when the last fault began */
   private faultMs = 0
   /** how far the study is that the run belongs to */
-  private ofStudy: string[] = []
+  private ofStudy: (() => string) | null = null
   /** ids of the findings that were printed */
   private readonly told = new Set<string>()
 
@@ -103,10 +103,10 @@ export class Progress {
     this.print(text)
   }
 
-  /** Shows how far a study is. The status of its next run follows this text. */
-  study(text: string): void {
-    this.ofStudy = [text]
-    this.status.show(text)
+  /** Shows how far a study is. The status of its next run follows this text, which is made anew each time. */
+  study(text: () => string): void {
+    this.ofStudy = text
+    this.status.show(text())
   }
 
   /** Completes the story. */
@@ -132,7 +132,7 @@ export class Progress {
 
   /** Shows what the engine is doing before and after the load. */
   private step(step: Text): void {
-    if (process.stderr.isTTY && step !== '') this.status.show([...this.ofStudy, `… ${translated(step)}`].join('  '))
+    if (process.stderr.isTTY && step !== '') this.show(`… ${translated(step)}`)
   }
 
   private attempt({ findings }: AttemptProgress): void {
@@ -153,8 +153,11 @@ export class Progress {
     this.flush(nowMs - SORTING_MS)
     // A run without a load can take minutes, so a log shows its steps even among other runs.
     const isShown = process.stderr.isTTY || this.detail !== 'none' || !frame.capabilities.includes('load')
-    if (isShown && nowMs >= 0 && !ended && phase !== 'cleanup')
-      this.status.show([...this.ofStudy, statusOf(frame, this.ofStudy.length > 0)].join('  '))
+    if (isShown && nowMs >= 0 && !ended && phase !== 'cleanup') this.show(statusOf(frame, this.ofStudy !== null))
+  }
+
+  private show(ofRun: string): void {
+    this.status.show(this.ofStudy ? `${this.ofStudy()}  ${ofRun}` : ofRun)
   }
 
   private tell(atMs: number | null, text: string | null, time = timeOf(atMs)): void {

@@ -4,6 +4,7 @@ import { texts } from '@shared/languages'
 import type { Message } from '@shared/languages/text'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
+import { estimateRunsMs } from '@shared/plan/time/phases'
 import { reportFormatNames } from '@shared/result/formats'
 import type { Report } from '@shared/run/report'
 import { Archive } from '../run/archive/archive'
@@ -51,7 +52,7 @@ export async function runOnce(
   ifBusy?: Message,
 ): Promise<number> {
   const save = await exporter(options, reportFormatNames, render, 'result')
-  using _turn = await takeTurn(plan.title, options, ifBusy)
+  using _turn = await takeTurn(plan.title, options, { lengthMs: estimateRunsMs(plan), alternative: ifBusy })
   using archive = await Archive.open()
   for (const { kind, what } of archive.swept.undone) note(say.run.swept(texts.janitor.kinds[kind], translated(what)))
   using progress = new Progress(out.line, plan, options.verbose ? 'log' : 'story')

@@ -3,7 +3,7 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import { summaryOf } from '@shared/result/outcome'
-import { duration } from '@shared/result/words/numbers'
+import { currentText, leftText, wholeSeconds } from '@shared/result/words/study-progress'
 import type { LiveFrame } from '@shared/run/live'
 import type { StudyProgress, StudyRun } from '@shared/run/studies/study'
 import type { RunListener } from '../studies/run-study'
@@ -34,7 +34,7 @@ interface Display<Result> {
   /** lines about the run in progress. Each is printed once, and not again as news */
   live?: (frame: LiveFrame) => News[]
   /** the line for a run that has ended; by default, its verdict */
-  ended?: (run: StudyRun, number: number, of: number) => string
+  ended?: (run: StudyRun, progress: Pick<StudyProgress, 'kind' | 'done' | 'of'>, before: Result) => string
 }
 
 /**
@@ -64,9 +64,10 @@ export async function performStudy<Result extends object>(
         if (!told.has(key) && !toldLive.has(line)) progress.line(line)
         told.add(key)
       }
-      if (now.step !== 'ended') progress.study([statusOf(now), detail?.(result) ?? ''].join('  ').trim())
+      const soFar = detail?.(result) ?? ''
+      if (now.step !== 'ended') progress.study(() => [statusOf(study.progress), soFar].join('  ').trim())
     },
-    onResult: (run) => progress.line(ended(run, study.progress.done + 1, study.progress.of)),
+    onResult: (run) => progress.line(ended(run, study.progress, study.result)),
   })
   using _ = onInterrupt((reason) => {
     note(`\n${texts.commands.run.stopping(reason)}`)
@@ -76,17 +77,16 @@ export async function performStudy<Result extends object>(
   if (isInterrupted) study.stop('person')
   await study.begin()
   const { kind, done, of, leftMs } = study.progress
-  progress.line(say.estimate(kind, of - done, leftMs === null ? null : roughly(leftMs)))
+  progress.line(say.estimate(kind, of - done, leftMs === null ? null : wholeSeconds(leftMs)))
   await study.execute()
   return study
 }
 
-const verdictLine = ({ variant, report }: StudyRun, number: number, of: number): string =>
-  say.ended(number, of, variant, report.plan.seed, translated(summaryOf(report)))
+const verdictLine = ({ variant, report }: StudyRun, { done, of }: Pick<StudyProgress, 'done' | 'of'>): string =>
+  say.ended(done + 1, of, variant, report.plan.seed, translated(summaryOf(report)))
 
-const roughly = (ms: number): string => duration(Math.ceil(ms / 1_000) * 1_000)
-
-function statusOf({ kind, step, done, of, leftMs }: StudyProgress): string {
-  const counted = say.status(kind, done, of, !leftMs ? null : roughly(leftMs))
-  return step === 'measuring' ? counted : `${say.steps[step]}  ${counted}`
+function statusOf(progress: StudyProgress): string {
+  const { step, leftMs } = progress
+  if (step !== 'measuring' && step !== 'starting') return say.steps[step]
+  return texts.grammar.clauses([currentText(progress), ...(leftMs === null ? [] : [leftText(leftMs)])])
 }

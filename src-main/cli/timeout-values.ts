@@ -125,8 +125,8 @@ export async function compareValues(
       plan: configurations[0]!.plan,
       print: note,
       isVerbose: options.verbose,
-      ended: ({ variant, report: own }, number, of) =>
-        isUsable(own) ? say.ended(number, of, variant) : texts.grammar.labelled(variant, translated(summaryOf(own))),
+      ended: ({ variant, report: own }, { done, of }) =>
+        isUsable(own) ? say.ended(done + 1, of, variant) : texts.grammar.labelled(variant, translated(summaryOf(own))),
     },
   )
 

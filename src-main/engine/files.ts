@@ -18,9 +18,10 @@ import { answerRequests, endWith } from './answering'
 import { Archive } from '../run/archive/archive'
 import { callByCallPlanText, timeoutsPlanText, wholeReference } from '../plans/system-plan'
 import { overviewsOf } from '../checkup/overview'
-import { examineSystem, listCheckups, previewCheckup, storedCheckup } from '../checkup/checkups'
+import { examineSystem, listWithContinuing, previewCheckup, storedCheckup } from '../checkup/checkups'
+import { Comparisons, estimatePlanMs } from '../studies/compare/comparisons'
+import { Continuing } from '../studies/continuing'
 import { planFirstMeasurement } from '../studies/compare/first-measurement'
-import { Comparisons } from '../studies/compare/comparisons'
 import { examine, MEASURED } from './doctor'
 import { findingDrills } from '../drills/findings'
 import { bundledDrillNamed, DrillLibrary } from '../drills/library'
@@ -51,6 +52,7 @@ function boot(): void {
   library.emptyTrash()
   const systems = new SystemLibrary(archive.data)
   const comparisons = new Comparisons(archive.store, archive.data, () => undefined)
+  const continuing = new Continuing()
   const drills = new DrillLibrary(archive)
   const team = new TeamResults(join(archive.data.root, 'team'))
   const isMeasuring = (): boolean => otherMeasuringPids().length > 0
@@ -180,7 +182,7 @@ function boot(): void {
         .map(({ name, file }) => ({ name, ...readPlanFile(file) }))
         .filter(({ plan }) => plan.timeline.length > 0)
         .map(({ name, plan, text }) => ({ id: name, title: plan.title, text })),
-    'comparisons:list': () => comparisons.list(),
+    'comparisons:list': () => comparisons.list(continuing),
     'comparison:result': ({ comparison }) => comparisons.result(comparison),
     'call-by-call:plan': (chosen) => ({ text: callByCallPlanText(chosen, homedir()) }),
     'question:answer': async ({ run, ...answer }) =>
@@ -190,7 +192,13 @@ function boot(): void {
     'checkup:drills': ({ checkup }) =>
       findingDrills(archive.store, checkup).map((one) => ('refusal' in one ? one.refusal : null)),
     'system:overviews': ({ system }) => overviewsOf(archive.store, wholeReference(system, homedir())),
-    'checkups:list': () => listCheckups(archive.store),
+    'checkups:list': () => listWithContinuing(archive.store, archive.data, continuing),
+    'turn:length': async (request) => ({
+      lengthMs:
+        'checkup' in request
+          ? previewCheckup(await examineSystem(request.checkup, homedir(), archive.data)).expectedMs
+          : estimatePlanMs(request.text, request.runs, archive.store),
+    }),
     'checkup:result': ({ checkup }) => {
       const result = storedCheckup(archive.store, checkup)
       if (!result) throw new FaultlineError('not-found', message.checkups.errors.notFound(checkup))

@@ -169,7 +169,7 @@ async function boot(): Promise<void> {
   }
 
   answerRequests({
-    'turn:ask': async ({ id, title }) => ({ waiting: await turns.ask(id, title) }),
+    'turn:ask': async ({ id, title, lengthMs }) => ({ waiting: await turns.ask(id, title, lengthMs) }),
     'turn:leave': ({ id }) => {
       turns.leave(id)
       projects.forget()

@@ -13,7 +13,7 @@ import { longestSettlingMs } from '@shared/plan/load/loads'
 import { parsePlan } from '@shared/plan/parse'
 import type { Plan, PlanPhase } from '@shared/plan/plan'
 import type { ManualFault } from '@shared/plan/templates/playground'
-import { phaseTimes } from '@shared/plan/time/phases'
+import { estimateRunsMs, phaseTimes } from '@shared/plan/time/phases'
 import { reasonOf } from '@shared/result/outcome'
 import { tallyFlags } from '@shared/result/timeouts/headline'
 import type { FlagTally } from '@shared/run/run-summary'
@@ -143,6 +143,7 @@ export class Run {
     }
     const measuring =
       this.request.measuring ?? reserveMeasuring({ allowConcurrent, alternative: say.run.allowConcurrent })
+    measuring.announce(this.request.isOpenEnded ? null : estimateRunsMs(plan))
     let testbed = kept
     try {
       testbed ??= await Testbed.create({ plan, system, data, clock: this.clock, isPlayground: this.isPlayground })

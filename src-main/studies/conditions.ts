@@ -14,8 +14,9 @@ import { readSystem } from '../applications/loading/read-system'
 import { sha256Of } from '../files/text-files'
 import { locateToxiproxy } from '../lab/processes/toxiproxy'
 import { hostWith } from '../run/host'
-import type { LocatedSystem } from '../systems'
+import { type LocatedSystem, locateSystem } from '../systems'
 import { loadPlanDescription } from '../applications/loading/located'
+import { provideEtcd } from '../applications/nodes/commands'
 import { filesOf, Programs } from './programs'
 
 const say = message.repeats
@@ -50,8 +51,8 @@ export function seedsFor(plans: readonly Plan[], first: number, count: number): 
  */
 export async function conditionsOf(
   plans: readonly Plan[],
-  systems: readonly LocatedSystem[],
-  signal: AbortSignal,
+  systems: readonly Omit<LocatedSystem, 'create'>[],
+  signal?: AbortSignal,
 ): Promise<{ conditions: Conditions['conditions']; watched: Programs[]; isSameDescription: DescriptionCheck }> {
   const toxiproxy = await locateToxiproxy()
   const files = plans.flatMap(({ cluster }, i) =>
@@ -73,10 +74,35 @@ export async function conditionsOf(
       ...hostWith(toxiproxy.version, listed(distinct(systems.map(({ name }) => name)))),
       ...(texts.length > 0 && { description: hashOf([...texts.map(withoutAccepted), ...versions]) }),
       programs: images.length === 0 ? programs.hash : sha256Of([programs.hash, ...distinct(images)].join('\n')),
+      ...(images.length > 0 && { sources: programs.hash }),
     },
     watched: [programs, await Programs.read(distinct([...described, ...parts.map(({ file }) => file)]))],
     isSameDescription: descriptionCheckOf(texts, versions),
   }
+}
+
+/**
+ * Returns the conditions that are known without building an image or running anything of a description. So the name of
+ * a described system is missing. Of containers, only the `sources` are known, and not their images.
+ *
+ * @throws FaultlineError if a description or a program is missing, or has errors
+ */
+export async function foreseeConditions(
+  plans: readonly Plan[],
+): Promise<{ conditions: Conditions['conditions']; isSameDescription: DescriptionCheck }> {
+  const systems: Omit<LocatedSystem, 'create'>[] = []
+  for (const { cluster, loads } of plans) {
+    if (!cluster.described) systems.push(await locateSystem(cluster, loads))
+    else {
+      const { text, description } = loadPlanDescription(cluster.described)
+      await provideEtcd(description)
+      systems.push({ name: '', described: { text, description }, imagesVersion: description.compose ? '' : undefined })
+    }
+  }
+  const { conditions, isSameDescription } = await conditionsOf(plans, systems)
+  if (systems.some(({ described }) => described)) delete conditions['system']
+  if ('sources' in conditions) delete conditions['programs']
+  return { conditions, isSameDescription }
 }
 
 /**
@@ -110,10 +136,12 @@ const withoutProtocols = (planText: string): string => planText.replaceAll(/"spe
 
 /** Names what differs, for a sentence; empty = nothing. Comparisons of earlier versions recorded no conditions. */
 export function differencesOf(stopped: Conditions, wanted: Conditions, isSameDescription?: DescriptionCheck): Text[] {
-  const names: Record<string, Message> = say.differences
+  const { programs } = say.differences
+  const names: Record<string, Message> = { ...say.differences, programs, sources: programs }
   const isKnown = Object.keys(stopped.conditions).length > 0
   const isSame = (name: string): boolean =>
     stopped.conditions[name] === wanted.conditions[name] ||
+    (name === 'sources' && !(name in stopped.conditions && name in wanted.conditions)) ||
     (name === 'description' && isSameDescription?.(stopped.conditions[name]) === true)
   const changed = Object.keys({ ...stopped.conditions, ...wanted.conditions }).filter(
     (name) => isKnown && !isSame(name),
@@ -126,6 +154,6 @@ export function differencesOf(stopped: Conditions, wanted: Conditions, isSameDes
         ]),
     ...(stopped.seeds[0] === wanted.seeds[0] ? [] : [say.differences.seed]),
     ...(stopped.seeds.length === wanted.seeds.length ? [] : [say.differences.count]),
-    ...changed.map((name) => names[name] ?? name),
+    ...new Set(changed.map((name) => names[name] ?? name)),
   ]
 }

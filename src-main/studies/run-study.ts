@@ -196,6 +196,7 @@ export class RunStudy<Result extends object> extends Study<Result> {
         this.measuring = acquireMeasuring()
       }
     }
-    return this.measuring && { wasAlone: this.measuring.wasAlone, release: () => undefined }
+    // The study announces its own end.
+    return this.measuring && { wasAlone: this.measuring.wasAlone, announce: () => undefined, release: () => undefined }
   }
 }

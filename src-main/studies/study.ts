@@ -18,7 +18,7 @@ import type { Store } from '../store/store'
 import { logError } from '../lab/processes/error-log'
 import type { DataFolder } from '../lab/processes/paths'
 import { type LocatedSystem, locateSystem } from '../systems'
-import { type Conditions, conditionsOf, type DescriptionCheck, differencesOf } from './conditions'
+import { type Conditions, conditionsOf, type DescriptionCheck, differencesOf, foreseeConditions } from './conditions'
 import type { Programs } from './programs'
 
 const say = message.studies
@@ -101,7 +101,16 @@ export abstract class Study<Result extends object> {
     const { done, of, endMs } = this.latest!
     const isTimed = endMs !== null && (this.step === 'starting' || this.step === 'measuring')
     const leftMs = isTimed ? Math.max(0, endMs - performance.now()) : null
-    return { study: this.id, kind: this.kind, step: this.step, done, of, leftMs, note: this.lastNote }
+    return {
+      study: this.id,
+      kind: this.kind,
+      step: this.step,
+      done,
+      of,
+      leftMs,
+      atWallMs: Date.now(),
+      note: this.lastNote,
+    }
   }
 
   /**
@@ -147,6 +156,18 @@ export abstract class Study<Result extends object> {
       this.release()
       throw error
     }
+  }
+
+  /**
+   * Checks what `begin` checks of the study to continue, but builds, starts and stores nothing.
+   * @throws FaultlineError that says why it can't be continued
+   */
+  async expectContinuable(): Promise<void> {
+    const { planText, seeds, store, continued } = this.request
+    const stored = store.studies.load(continued!)!.conditions
+    this.continued({ planText, seeds, conditions: stored }) // these reasons need no reading of programs
+    const { conditions, isSameDescription } = await foreseeConditions(this.plans)
+    this.continued({ planText, seeds, conditions: { ...stored, ...conditions } }, isSameDescription)
   }
 
   /** Measures, cleans up and returns the result, also after `stop` or a failure. `begin` must have succeeded. */
@@ -218,7 +239,11 @@ export abstract class Study<Result extends object> {
 
   protected report(step = this.step): void {
     if (this.stoppedBy === null || !['starting', 'measuring', 'calm'].includes(step)) this.step = step
-    if (this.latest) this.request.onProgress?.(this.progress, this.result)
+    if (!this.latest) return
+    const { endMs } = this.latest
+    const isEnding = this.step === 'stopping' || this.step === 'cleanup'
+    this.measuring?.announce(isEnding ? 0 : endMs === null ? null : endMs - performance.now())
+    this.request.onProgress?.(this.progress, this.result)
   }
 
   /** An exception ends the study with its reason, unless stopping the study has caused it. */
@@ -283,20 +308,24 @@ export abstract class Study<Result extends object> {
   }
 
   /** Returns the id of the study that this one continues. If a similar one can't be continued, it says why. */
-  private continued(wanted: Conditions, isSameDescription: DescriptionCheck): string | null {
+  private continued(wanted: Conditions, isSameDescription?: DescriptionCheck): string | null {
     const { store, data, title, isNew, continued, addsTo } = this.request
     if (isNew) return null
     const differences = (one: StudyRecord): Text[] =>
       differencesOf(one, this.isExtensible ? { ...wanted, seeds: one.seeds } : wanted, isSameDescription)
     const stopped = store.studies
       .list(this.kind)
-      .filter((one) => one.title === title && one.study === (continued ?? one.study))
+      .filter((one) => (continued === undefined ? one.title === title : one.study === continued))
       .filter((one, index) => one.end !== 'COMPLETED' || (index === 0 && addsTo?.(one)))
       .filter(({ study }) => !isHeld(join(data.runs, study)))
     const same = stopped.find((one) => differences(one).length === 0)
     if (same) return same.study
     if (continued !== undefined)
-      throw new FaultlineError('usage', say.cannotContinue(continued, stopped.flatMap(differences)), say.startAgain)
+      throw new FaultlineError(
+        'usage',
+        say.cannotContinue(continued, stopped.flatMap(differences)),
+        say.startAgain(this.kind),
+      )
     if (stopped[0]) this.note(say.begunAnew(this.kind, stopped[0].study, differences(stopped[0])))
     return null
   }

@@ -1,22 +1,30 @@
-<!-- How far a repeat, a comparison or a search is, and how long the rest takes. The slot has its result so far. -->
+<!-- How far a study is, and how long the rest takes. The slot has its result so far. -->
 <script setup lang="ts">
-import { texts } from '@shared/languages'
+import { computed, onUnmounted, ref } from 'vue'
 import { translated } from '@shared/languages/translated'
-import { duration } from '@shared/result/words/numbers'
+import { currentText, leftText } from '@shared/result/words/study-progress'
 import type { StudyProgress } from '@shared/run/studies/study'
 
-defineProps<{ progress: Pick<StudyProgress, 'kind' | 'done' | 'of' | 'leftMs' | 'note'> }>()
+/** Without `atWallMs`, the parent keeps `leftMs` up to date. */
+const props = defineProps<{
+  progress: Pick<StudyProgress, 'kind' | 'done' | 'of' | 'leftMs' | 'note'> & { atWallMs?: number }
+}>()
 
-const say = texts.studies.progress
+const nowMs = ref(Date.now())
+const clock = setInterval(() => (nowMs.value = Date.now()), 1_000)
+onUnmounted(() => clearInterval(clock))
+
+const left = computed(() => {
+  const { leftMs, atWallMs = nowMs.value } = props.progress
+  return leftMs === null ? null : leftText(leftMs - Math.max(0, nowMs.value - atWallMs))
+})
 </script>
 
 <template>
   <p class="flexible gap-4 rigid one-line" role="status">
-    <strong>{{ say.current(progress.kind, Math.min(progress.of, progress.done + 1), progress.of) }}</strong>
+    <strong>{{ currentText(progress) }}</strong>
     <slot />
-    <span v-if="progress.leftMs !== null" class="soft">{{
-      say.left(duration(Math.ceil(progress.leftMs / 1_000) * 1_000))
-    }}</span>
+    <span v-if="left !== null" class="soft" role="timer" aria-live="off">{{ left }}</span>
     <span class="cut-off soft" :title="translated(progress.note)">{{ translated(progress.note) }}</span>
   </p>
 </template>

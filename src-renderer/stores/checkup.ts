@@ -13,11 +13,11 @@ import { navigation } from './navigation'
 import { notice, saveFile, valueOf } from './notice'
 import { queue } from './queue'
 import { createStore } from './store'
+import { followStudies } from './studies'
 import { isSameSystem, systemPage } from './systemPage'
 
-/** Whether a check-up was stopped or cut off, or its time budget has left experiments out. A recheck never continues. */
-export const canContinue = ({ end, left_out, is_recheck }: CheckupEntry): boolean =>
-  !is_recheck && (end !== 'COMPLETED' || left_out !== undefined)
+/** Whether a check-up is unfinished, and the engine would continue it. If it would not, the entry has its `refusal`. */
+export const canContinue = ({ can_continue }: CheckupEntry): boolean => can_continue === true
 
 export const checkup = createStore('checkup', () => {
   const system = ref('faultline')
@@ -139,7 +139,7 @@ export const checkup = createStore('checkup', () => {
 
   /** Follows the progress. Returns a function that ends this. */
   function watchProgress(): () => void {
-    return window.faultline.onStudy((sent) => {
+    return followStudies(list, (sent) => {
       if (sent.kind !== 'checkup') return
       const before = progress.value?.study
       if ('now' in sent) {

@@ -14,6 +14,7 @@ import { call } from './engine'
 import { clearNotice, saveFile, valueOf } from './notice'
 import { queue, titleIn } from './queue'
 import { createStore } from './store'
+import { followStudies } from './studies'
 
 const FORECAST_AFTER_MS = 250
 
@@ -52,7 +53,9 @@ export const comparison = createStore('comparison', () => {
   async function start(text: string): Promise<void> {
     shown.value = null
     const title = titleIn(text, t.app.nav.compare)
-    await queue.start({ key: text, title, stop: 'study:stop' }, () => call('comparison:start', { text }))
+    await queue.start({ key: text, title, stop: 'study:stop', measures: { text } }, () =>
+      call('comparison:start', { text }),
+    )
   }
 
   /** Compares values for the timeout of a link. Returns whether that has begun. */
@@ -80,7 +83,7 @@ export const comparison = createStore('comparison', () => {
 
   /** Follows the progress of measuring. Returns a function that ends this. */
   function watchProgress(): () => void {
-    return window.faultline.onStudy((sent) => {
+    return followStudies(list, (sent) => {
       if (sent.kind === 'checkup') return
       const next = unpacked(sent)
       progress.value = next

@@ -13,7 +13,7 @@ import { call, engine } from './engine'
 import { doctor, examples, scenarios } from './lists'
 import { LiveHistory } from './liveHistory'
 import { valueOf } from './notice'
-import { queue, titleIn } from './queue'
+import { queue, type Start, titleIn } from './queue'
 import { createStore } from './store'
 import { systems } from './systems'
 
@@ -99,7 +99,7 @@ export const live = createStore('live', () => {
     return new Promise((resolve) => {
       const [key, title, onWait] = [JSON.stringify(whole), titleOf(whole), () => resolve(true)]
       void queue
-        .start({ key, title, stop: 'run:stop', onWait }, () => begin(whole))
+        .start({ key, title, stop: 'run:stop', measures: planOf(whole), onWait }, () => begin(whole))
         .then((run) => resolve(run !== null))
     })
   }
@@ -210,6 +210,16 @@ function titleOf(request: StartRequest): string {
   const example = examples.plans.find(({ id }) => id === request.plan)
   const scenario = scenarios.scenarios.find((one) => one.configurations.some(({ plan }) => plan === request.plan))
   return (example ?? scenario)?.title ?? request.plan
+}
+
+/** A drill and a playground last until a person ends them. */
+function planOf(request: StartRequest): Start['measures'] {
+  if ('source' in request || 'playground' in request) return undefined
+  if ('text' in request) return { text: request.text, runs: request.repeat ?? 1 }
+  const found =
+    examples.plans.find(({ id }) => id === request.plan) ??
+    scenarios.scenarios.flatMap((one) => one.configurations).find(({ plan }) => plan === request.plan)
+  return found && { text: found.text, runs: 1 }
 }
 
 /** Returns whether to show a frame at once: the run, phase, state, leader or a fault changed, or the run ended. */

@@ -3,7 +3,7 @@
  * for its turn, behind other runs of this window and of other processes.
  */
 import { reactive, ref } from 'vue'
-import type { Failure, Result } from '@shared/api/contract'
+import type { Failure, RequestOf, Result } from '@shared/api/contract'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { call } from './engine'
@@ -23,6 +23,8 @@ export interface Start {
   title: string
   /** stops it while it begins; null = its own screen can */
   stop: 'run:stop' | 'study:stop' | null
+  /** tells those behind it how long they wait; absent = its length is not known */
+  measures?: RequestOf<'turn:length'> | undefined
   /** called if it has to wait */
   onWait?: () => void
 }
@@ -65,11 +67,16 @@ export const queue = createStore('queue', () => {
     })
     entries.value.push(entry)
     let timer: ReturnType<typeof setTimeout> | undefined
+    let lengthMs: number | undefined
     try {
       do {
-        const asked = await call('turn:ask', { id, title: what.title.slice(0, TITLE_LENGTH_MAX) })
+        const asked = await call('turn:ask', { id, title: what.title.slice(0, TITLE_LENGTH_MAX), lengthMs })
         if (entry.isCanceled) return CANCELED
         if (!asked.ok) return asked
+        if (asked.value.waiting !== null && entry.waiting === null && what.measures)
+          void call('turn:length', what.measures).then(
+            (got) => (lengthMs = (got.ok && got.value.lengthMs) || undefined),
+          )
         entry.waiting = asked.value.waiting
         entry.isShown = entry.waiting !== null
         if (entry.isShown) what.onWait?.()

@@ -25,6 +25,9 @@ const preview = z.object({
 })
 export type CheckupPreview = z.infer<typeof preview>
 
+/** the fields of `Continuable` */
+export const continuable = { can_continue: z.boolean().optional(), refusal: textSchema.optional() }
+
 const entry = z.object({
   checkup: z.string(),
   title: z.string(),
@@ -34,6 +37,7 @@ const entry = z.object({
   summary: textSchema.nullable(),
   left_out: z.array(z.string()).optional(),
   is_recheck: z.literal(true).optional(),
+  ...continuable,
 })
 
 const planOfSystem = {

@@ -17,7 +17,7 @@ import type { RunSummary } from '../run/run-summary'
 import type { CheckupMoment, CheckupProgress } from '../checkup/checkup'
 import { REPEATS_MAX } from '../plan/variants/run-comparison'
 import type { ComparisonOutcome, ComparisonProgress } from '../run/studies/comparison'
-import { checkupChannels } from './checkups'
+import { checkupChannels, continuable } from './checkups'
 import { drillChannels } from './drills'
 import { handbookChannels } from './handbook'
 import { postmortemChannels } from './postmortems'
@@ -153,6 +153,7 @@ const comparisonSummary = z.object({
   trials: z.number(),
   /** the answer; null = not measured to the end */
   sentence: textSchema.nullable(),
+  ...continuable,
 })
 
 export type ComparisonSummary = z.infer<typeof comparisonSummary>
@@ -243,8 +244,17 @@ export const contract = {
    */
   'turn:ask': {
     by: 'engine',
-    request: z.object({ id: runId, title: z.string().max(1_000) }),
+    request: z.object({ id: runId, title: z.string().max(1_000), lengthMs: z.number().positive().optional() }),
     response: z.object({ waiting: textSchema.nullable() }),
+  },
+  /** how long the runs of a plan, its comparison or a check-up are expected to take; null = that is not known */
+  'turn:length': {
+    by: 'files',
+    request: z.union([
+      z.object({ text: planText, runs: z.number().int().positive().optional() }),
+      z.object({ checkup: checkupChannels['checkup:preview'].request }),
+    ]),
+    response: z.object({ lengthMs: z.number().nullable() }),
   },
   /** leaves the queue, or ends the turn once a run has the computer; null = all places, as after a reload */
   'turn:leave': { by: 'engine', request: z.object({ id: runId.nullable() }), response: z.void() },

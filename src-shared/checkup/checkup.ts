@@ -4,7 +4,7 @@ import type { WithBlindSpots } from '../run/blind-spots'
 import type { WarmUp } from '../run/records/warm-up'
 import type { RunEnd } from '../run/report'
 import { type FindingKind, FINDINGS, type RowState, STATES } from '../vocabulary/checkup'
-import type { StudyProgress } from '../run/studies/study'
+import type { Continuable, StudyProgress } from '../run/studies/study'
 import type { CallGraph } from '../services/service'
 import type { Coverage, EarlierWeakness } from './history/history'
 import type { AppliedAcceptance, Matrix, NotExamined, Retest, Weakness } from './weaknesses'
@@ -179,7 +179,7 @@ export type CheckupEntry = Pick<Checkup, 'checkup' | 'title' | 'started'> & {
   left_out?: string[] | undefined
   /** present if it has only looked for earlier weaknesses */
   is_recheck?: true | undefined
-}
+} & Continuable
 
 /** Whether an id matches a pattern in which `*` stands for any text. A pattern without one may be any part of the id. */
 export function isSelected(id: string, pattern: string): boolean {

@@ -17,12 +17,16 @@ test('while another process measures, a run waits in the queue, can be canceled,
     const computer = page.getByRole('status').filter({ hasText: 'This computer is in use' })
     await expect(computer).toContainText(`another run is measuring (process ${process.pid})`)
     await startSample()
-    await expect(queue).toContainText(`Waiting for the run of process ${process.pid}.`)
+    await expect(queue).toContainText(`Waiting for the run of process ${process.pid}. It is not known when`)
+    other!.announce(180_000)
+    await expect(queue).toContainText('Starts in about 3 min.')
     await queue.getByRole('button', { name: /^Cancel/ }).click()
     await expect(queue).toBeHidden()
     await startSample()
     await page.getByRole('button', { name: 'Playground' }).click()
-    await expect(queue.getByRole('listitem').last()).toContainText('and for 1 more in the queue')
+    await expect(queue.getByRole('listitem').last()).toContainText(
+      /and for 1 more in the queue. Starts in about [34] min/,
+    )
     await shoot(page, 'queue')
   } finally {
     other?.release()

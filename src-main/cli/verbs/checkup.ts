@@ -92,7 +92,7 @@ export const checkup = verb({
       (done: Exported, format, print) => renderCheckup(done.result, format, print, done.modelOf),
       'result',
     )
-    using _turn = await takeTurn(examined.plan.title, options)
+    using _turn = await takeTurn(examined.plan.title, options, { lengthMs: previewCheckup(examined).expectedMs })
     using archive = await Archive.open()
     const { store, data } = archive
     const remedies = await usableRemedies(examined)

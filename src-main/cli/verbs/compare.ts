@@ -17,7 +17,7 @@ import type { ReportModel } from '@shared/run/report'
 import type { ComparisonResult } from '@shared/run/studies/comparison'
 import { noDescriptions, type Systems } from '@shared/descriptions/in-plan'
 import { Archive } from '../../run/archive/archive'
-import { comparisonStudy, comparisonOutcome } from '../../studies/compare/comparisons'
+import { comparisonStudy, comparisonOutcome, estimateComparisonMs } from '../../studies/compare/comparisons'
 import { compareStudies, type StudyView } from '../../engine/stored-studies'
 import { projectsComparedIn } from '../../applications/compose/preparation/prepare'
 import { requireOutput, writeNew } from '../../files/write'
@@ -125,7 +125,7 @@ async function comparePlan({ argument, options, out }: Request): Promise<number>
   const comparison = { ...read.comparison, trials: options.trials ?? read.comparison.trials }
   for (const { plan: one } of comparison.configurations) await trustSystemOf(one, options.trust)
   const exportTo = await exporter(options, documentFormatNames, renderDocument, 'result')
-  using _turn = await takeTurn(plan.title, options)
+  using _turn = await takeTurn(plan.title, options, { lengthMs: estimateComparisonMs(comparison, []) })
   using archive = await Archive.open()
   const { store, data } = archive
   const { kind, trials, configurations } = comparison

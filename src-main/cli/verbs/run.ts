@@ -2,6 +2,7 @@ import { join } from 'node:path'
 import { texts } from '@shared/languages'
 import { message } from '@shared/languages/message'
 import type { Plan } from '@shared/plan/plan'
+import { estimateRunsMs } from '@shared/plan/time/phases'
 import { REPEATS_MAX } from '@shared/plan/variants/run-comparison'
 import { repeatFormatNames } from '@shared/result/formats'
 import { describeRepeat } from '@shared/result/studies/repeat'
@@ -62,7 +63,7 @@ async function repeatPlan(
   out: Output,
 ): Promise<number> {
   const save = await exporter(options, repeatFormatNames, renderRepeat, 'result')
-  using _turn = await takeTurn(request.plan.title, options)
+  using _turn = await takeTurn(request.plan.title, options, { lengthMs: estimateRunsMs(request.plan, request.count) })
   using archive = await Archive.open()
   const model = await repeatRuns(
     { ...request, allowConcurrent: options['allow-concurrent'], isNew: options.new, isVerbose: options.verbose },

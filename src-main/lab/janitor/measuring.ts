@@ -14,6 +14,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
@@ -30,6 +31,8 @@ const say = message.janitor
 export interface MeasuringLock extends Lock {
   /** false once another run was allowed to measure at the same time; both runs are then invalid */
   wasAlone(): boolean
+  /** Tells those in the queue how long it will measure. @param leftMs null = that is not known */
+  announce(leftMs: number | null): void
 }
 
 /** A process that measures, or an earlier place in the queue. */
@@ -37,12 +40,16 @@ export interface Ahead {
   pid: number
   /** what it measures; null = unknown */
   title: string | null
+  /** the time that it still needs, below 0 after its expected end; null = unknown */
+  leftMs: number | null
 }
 
 /** A place in the queue. `release` leaves the queue, or ends the turn. */
 export interface QueuePlace extends Lock {
   /** Returns those that come first, in their order. If there is none, the turn of this place begins. */
   ask(): Ahead[]
+  /** Tells those behind it how long its turn will last. That turn must have only one run or study. */
+  announce(lengthMs: number | null): void
 }
 
 /** time between two questions of a place that waits */
@@ -55,6 +62,10 @@ const GATE_ATTEMPTS = 20
 const [MEASURING, PLACE] = ['.measuring', '.place']
 /** Plain files beside a lock file have its name, and one of these endings. */
 const [CROWDED, TITLE, TURN] = ['.crowded', '.title', '.turn']
+/** These have a number of ms: the expected end of a measurement on the wall clock, and the expected length of a turn. */
+const [END, LENGTH] = ['.end', '.length']
+/** is renamed to one of them, so that nobody reads half a number */
+const DRAFT = '.draft'
 const TITLE_LENGTH_MAX = 200
 /** the lock files of this process's places that have their turn */
 const ownTurns = new Set<string>()
@@ -71,7 +82,11 @@ export function acquireMeasuring({ allowConcurrent = false, folder = runtimeFold
   if (!allowConcurrent && (others.length > 0 || (!isOwnTurn && placesBefore(folder, Infinity).length > 0))) return null
   const { path, release } = lockNext(folder, MEASURING)
   for (const crowded of others.length > 0 ? [...others, path] : []) writeFileSync(crowded + CROWDED, '')
-  return { wasAlone: () => !existsSync(path + CROWDED), release }
+  return {
+    wasAlone: () => !existsSync(path + CROWDED),
+    announce: (leftMs) => writeMs(path, END, leftMs === null ? null : Date.now() + leftMs),
+    release,
+  }
 }
 
 /**
@@ -114,16 +129,13 @@ export function joinQueue(title: string, folder = runtimeFolder()): QueuePlace {
       ownTurns.add(path)
       return []
     },
+    announce: (lengthMs) => writeMs(path, LENGTH, lengthMs),
     release() {
       ownTurns.delete(path)
       release()
     },
   }
 }
-
-/** Says for whom a place waits. @param ahead at least one */
-export const waitingText = ([first, ...others]: readonly Ahead[]): Text =>
-  first!.pid === process.pid ? say.waitingHere(others.length) : say.waitingFor(first!.title, first!.pid, others.length)
 
 /** @returns pids of the other engines whose runs are measuring now */
 export const otherMeasuringPids = (): number[] =>
@@ -134,8 +146,20 @@ export const otherMeasuringPids = (): number[] =>
 function aheadOf(folder: string, number: number): Ahead[] {
   const places = placesBefore(folder, number)
   const turns = places.filter(hasTurn).map(pidOf)
-  const measuring = heldIn(folder, MEASURING).filter((path) => !turns.includes(pidOf(path)))
-  return [...measuring, ...places].map((path) => ({ pid: pidOf(path), title: titleOf(path) }))
+  const measuring = heldIn(folder, MEASURING)
+  const leftMsOf = (path: string): number | null => {
+    const lengthMs = readMs(path + LENGTH)
+    if (path.endsWith(PLACE) && (lengthMs === null || !hasTurn(path))) return lengthMs
+    const own = path.endsWith(PLACE) ? measuring.find((one) => pidOf(one) === pidOf(path)) : path
+    if (own === undefined) return lengthMs
+    const endMs = readMs(own + END)
+    return endMs === null ? null : endMs - Date.now()
+  }
+  return [...measuring.filter((path) => !turns.includes(pidOf(path))), ...places].map((path) => ({
+    pid: pidOf(path),
+    title: textIn(path + TITLE),
+    leftMs: leftMsOf(path),
+  }))
 }
 
 /** Returns the place that has its turn, and then the earlier ones. One that is suspended, as by Ctrl-Z, is passed. */
@@ -148,11 +172,23 @@ const hasTurn = (path: string): boolean => existsSync(path + TURN)
 const pidOf = (path: string): number => Number.parseInt(basename(path), 10)
 const numberOf = (path: string): number => Number.parseInt(basename(path).split('-')[1] ?? '', 10) || 0
 
-function titleOf(path: string): string | null {
+function textIn(file: string): string | null {
   try {
-    return readFileSync(path + TITLE, 'utf8')
+    return readFileSync(file, 'utf8')
   } catch {
-    return null // a run has none, and a place may just have been left
+    return null // not every lock has each file, and it may just have been released
+  }
+}
+
+const readMs = (file: string): number | null => Number(textIn(file)) || null
+
+function writeMs(path: string, ending: string, ms: number | null): void {
+  if (!existsSync(path)) return // it was released
+  try {
+    writeFileSync(path + DRAFT, String(ms ?? ''))
+    renameSync(path + DRAFT, path + ending)
+  } catch {
+    // A full disk must not end a run here. Those that wait then get no estimate, or an old one.
   }
 }
 
@@ -196,7 +232,7 @@ function lockNext(folder: string, ending: string): Lock & { path: string } {
 }
 
 function remove(path: string): void {
-  for (const ending of [CROWDED, TITLE, TURN, '']) rmSync(path + ending, { force: true })
+  for (const ending of [CROWDED, TITLE, TURN, END, LENGTH, DRAFT, '']) rmSync(path + ending, { force: true })
 }
 
 /**

@@ -130,7 +130,10 @@ function named(runs: readonly RunSummary[], variantOf: (run: RunSummary) => stri
  * Puts a variant such as `db-slow for 10s with retries=2` into words. A check-up without a result has no names, so the
  * title of the run has to do: `shop: db is slow`.
  */
-function experimentOf({ variant = '', title }: RunSummary, names: Digest['names']): string {
+export function experimentOf(
+  { variant = '', title }: Pick<RunSummary, 'variant' | 'title'>,
+  names: Digest['names'],
+): string {
   const [ids = '', ...rest] = variant.split(/ (for|at|with|after|without) /)
   const namesOf = (text: string): string => grammar.clauses(text.split(', ').map((id) => names.get(id) ?? id))
   let name = names.has(ids.split(', ')[0]!) ? namesOf(ids) : title.replace(/^.*?(: |：)/, '')

@@ -7,6 +7,7 @@ import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import { parsePlan, type PlanComparison } from '@shared/plan/parse'
 import type { Plan } from '@shared/plan/plan'
+import { estimateRunsMs } from '@shared/plan/time/phases'
 import { limitsOf } from '@shared/plan/variants/comparison'
 import { expectedMs } from '@shared/plan/variants/run-comparison'
 import type { ComparisonOutcome, ComparisonProgress, ComparisonResult } from '@shared/run/studies/comparison'
@@ -22,6 +23,7 @@ import { systemsFrom } from '../../applications/loading/read-system'
 import { portable } from '../../plans/plan-files'
 import type { DataFolder } from '../../lab/processes/paths'
 import { seedsFor } from '../conditions'
+import type { Continuing } from '../continuing'
 import { CurrentStudy } from '../current'
 import { RunStudy, type RunStudyRequest } from '../run-study'
 import type { Study } from '../study'
@@ -73,6 +75,19 @@ export const comparisonOutcome = (store: Store, result: ComparisonResult): Compa
   trials: store.trials.load(result.comparison).trials,
 })
 
+/** @param earlier the stored comparisons by trials, newest first. @returns null if the time is not known */
+export const estimateComparisonMs = (comparison: PlanComparison, earlier: readonly StudyRecord[]): number | null =>
+  comparison.kind === 'trials' ? estimatedMs(comparison, earlier) : expectedMs(comparison)
+
+/** @param runs undefined = its comparison is measured. @returns null if the time is not known, or the plan has errors */
+export function estimatePlanMs(text: string, runs: number | undefined, store: Store): number | null {
+  const { plan, comparison } = parsePlan(text, systemsFrom(homedir()))
+  if (runs !== undefined) return plan ? estimateRunsMs(plan, runs) : null
+  return comparison ? estimateComparisonMs(comparison, store.studies.list('trials')) : null
+}
+
+type AnyComparison = Pick<Study<object>, 'id' | 'kind' | 'begin' | 'execute' | 'stop' | 'expectContinuable'>
+
 /** Forecasts that are kept, so that moving a slider only simulates the configuration that it changes. */
 const FORECASTS_MAX = 100
 
@@ -115,49 +130,39 @@ export class Comparisons {
   /** Resolves with the id as soon as measuring has begun. The same comparison that was stopped continues. */
   start(written: string): Promise<string> {
     const planText = portable(written, homedir())
-    return this.begin({ ...read(planText), planText })
+    return this.begin(this.study({ ...read(planText), planText }))
   }
 
   /** Compares values for a timeout that a stored run has measured, as `start` does. It first measures what that run lacks. */
   startValues(model: ReportModel, planText: string, wanted: ValuesWanted): Promise<string> {
     const { store, data } = this
     const first = planFirstMeasurement(model, planText, wanted.link)
-    return this.beginValues(async (signal) =>
-      first
-        ? prepareValues(await measureFirst(first.planText, { store, data, signal }), first.planText, wanted)
-        : prepareValues(model.report, planText, wanted),
+    return this.current.begin('figures', async (signal) =>
+      this.valuesStudy(
+        first
+          ? prepareValues(await measureFirst(first.planText, { store, data, signal }), first.planText, wanted)
+          : prepareValues(model.report, planText, wanted),
+      ),
     )
   }
 
   continue(id: string): Promise<string> {
-    const record = this.store.studies.load(id)
-    if (!record) throw new FaultlineError('not-found', errors.notFound(id))
-    const result = record.result as ComparisonResult | null
-    if (result && 'link' in result) return this.beginValues(() => ({ question: result, planText: record.planText }), id)
-    // Only its result has the question of a comparison of values.
-    if (valueAt(record.planText, 'timeouts.slow') !== null)
-      throw new FaultlineError(
-        'usage',
-        message.timeoutValues.errors.notContinued,
-        message.timeoutValues.errors.startAgain,
-      )
-    const { plan, comparison } = read(record.planText)
-    return this.begin({
-      plan,
-      planText: record.planText,
-      comparison: { ...comparison, trials: trialsOf(record) },
-      continued: id,
-    })
+    return this.begin(this.continuedStudy(id))
   }
 
   /** newest first */
-  list(): ComparisonSummary[] {
-    return this.store.studies.list(...KINDS).map((record) => {
+  async list(continuing: Continuing): Promise<ComparisonSummary[]> {
+    const entries = this.store.studies.list(...KINDS).map((record): ComparisonSummary => {
       const { study, title, started, end } = record
       const result = record.result as ComparisonResult | null
       const sentence = result && ('find' in result ? result.sentence : result.recommendation.sentence)
       return { comparison: study, title, started, end, trials: trialsOf(record), sentence }
     })
+    for (const entry of entries.filter(({ end }) => end !== 'COMPLETED')) {
+      const id = entry.comparison
+      Object.assign(entry, await continuing.ask(id, entry, async () => this.continuedStudy(id)))
+    }
+    return entries
   }
 
   result(id: string): ComparisonOutcome {
@@ -166,31 +171,50 @@ export class Comparisons {
     return outcome
   }
 
-  private beginValues(
-    prepare: (signal: AbortSignal) => PreparedValues | Promise<PreparedValues>,
-    continued?: string,
-  ): Promise<string> {
-    const { store, data } = this
-    return this.current.begin('figures', async (signal) =>
-      valuesStudy(await prepare(signal), {
-        store,
-        data,
-        ...(continued !== undefined && { continued }),
-        onProgress: (progress, result) => this.onProgress({ ...progress, kind: 'figures', result, trials: [] }),
-      }),
-    )
+  private begin(study: AnyComparison): Promise<string> {
+    return this.current.begin(study.kind, () => study)
   }
 
-  private begin(request: Omit<ComparisonRequest, 'store' | 'data'>): Promise<string> {
+  private continuedStudy(id: string): AnyComparison {
+    const record = this.store.studies.load(id)
+    if (!record) throw new FaultlineError('not-found', errors.notFound(id))
+    const result = record.result as ComparisonResult | null
+    if (result && 'link' in result) return this.valuesStudy({ question: result, planText: record.planText }, id)
+    // Only its result has the question of a comparison of values.
+    if (valueAt(record.planText, 'timeouts.slow') !== null)
+      throw new FaultlineError(
+        'usage',
+        message.timeoutValues.errors.notContinued,
+        message.timeoutValues.errors.startAgain,
+      )
+    const { plan, comparison } = read(record.planText)
+    return this.study({
+      plan,
+      planText: record.planText,
+      comparison: { ...comparison, trials: trialsOf(record) },
+      continued: id,
+    })
+  }
+
+  private valuesStudy(prepared: PreparedValues, continued?: string): AnyComparison {
     const { store, data } = this
-    const study = comparisonStudy({
+    return valuesStudy(prepared, {
+      store,
+      data,
+      ...(continued !== undefined && { continued }),
+      onProgress: (progress, result) => this.onProgress({ ...progress, kind: 'figures', result, trials: [] }),
+    })
+  }
+
+  private study(request: Omit<ComparisonRequest, 'store' | 'data'>): AnyComparison {
+    const { store, data } = this
+    return comparisonStudy({
       ...request,
       store,
       data,
       onProgress: (progress, result) =>
         this.onProgress({ ...progress, kind: request.comparison.kind, ...comparisonOutcome(store, result) }),
     })
-    return this.current.begin(study.kind, () => study)
   }
 }
 

@@ -78,7 +78,7 @@ const document = computed(() =>
           </button>
           <span class="soft">{{ one.sentence ? translated(one.sentence) : t.compare.cutOff(one.trials) }}</span>
           <button
-            v-if="one.end !== 'COMPLETED' && !comparison.isMeasuring"
+            v-if="one.can_continue && !comparison.isMeasuring"
             type="button"
             class="action"
             @click="comparison.resume(one.comparison)"

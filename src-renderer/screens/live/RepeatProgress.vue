@@ -13,7 +13,7 @@ defineProps<{ repeat: NonNullable<LiveFrame['repeat']> }>()
       kind: 'repeat',
       done: repeat.of,
       of: repeat.planned,
-      leftMs: repeat.isOver ? null : repeat.leftMs,
+      leftMs: repeat.isOver || repeat.leftMs === 0 ? null : repeat.leftMs,
       note: repeat.note,
     }"
     :title="t.repeat.stopHint"

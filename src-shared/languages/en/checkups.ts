@@ -295,8 +295,8 @@ export const checkups = {
     list: 'list the experiments without running them; with --only "*", also those that run only when named',
     out: 'write checkup.json, an HTML report, and the plans and films of the findings to DIR',
     none: 'No check-up has been recorded. Start one with: faultline checkup faultline',
-    ran: (number: number, of: number, variant: string, result: string) =>
-      `Run ${number} of about ${of}, ${variant}: ${result}`,
+    ran: (run: string, experiment: string, result: string) => `${run} (${experiment}): ${result}`,
+    works: 'the system works when nothing is broken',
     disturbed: 'disturbed',
     noticed: 'Requests failed, but within the limits',
     continue: 'The same command continues this check-up.',

@@ -34,6 +34,13 @@ export const janitor = {
   waitingFor: (title: string | null, pid: number, others: number) =>
     `Waiting for ${title === null ? `the run of process ${pid}` : `“${title}” (process ${pid})`}${andOthers(others)}.`,
   waitingHere: (others: number) => `Waiting for the measurement in this window${andOthers(others)}.`,
+  /** @param minutes 0 = less than one */
+  startsIn: (minutes: number) => (minutes === 0 ? 'Starts in less than a minute.' : `Starts in about ${minutes} min.`),
+  startsAfter: (minutes: number) => `Expect to wait ${minutes} min or more.`,
+  endUnknown: (title: string | null) =>
+    `It is not known when ${title === null ? 'the current run' : `“${title}”`} will end.`,
+  overdue: (title: string | null) =>
+    `${title === null ? 'The current run' : `“${title}”`} is taking longer than expected.`,
   leftQueue: 'Canceled while waiting. Nothing was measured.',
   foreignFolder: (folder: string) => `${folder} belongs to another user.`,
   setRuntimeFolder: 'Set XDG_RUNTIME_DIR to a folder of your own.',

@@ -38,7 +38,7 @@ export const studies = {
     `Starting a new ${names[kind]}. The stopped ${names[kind]} ${id} can’t be continued, because it differs in: ${listed(what)}.`,
   cannotContinue: (id: string, what: string[]) =>
     `${id} can’t be continued: ${what.length === 0 ? 'it is complete, or in progress elsewhere' : `it differs in ${listed(what)}`}.`,
-  startAgain: 'Start a new comparison.',
+  startAgain: (kind: StudyKind) => `Start a new ${names[kind]}.`,
   stoppedAtStart: (kind: StudyKind) => `The ${names[kind]} was stopped before it measured anything.`,
   failed: (kind: StudyKind, why: string) => `The ${names[kind]} ended with an error: ${why}`,
   failedTwice: (why: string) =>
@@ -81,11 +81,12 @@ export const studies = {
   progress: {
     /** @param time null = not known yet */
     estimate: (kind: StudyKind, count: number, time: string | null) =>
-      `${capital(`${rough[kind]}${plural(count, unit(kind))}`)}: ${time === null ? 'the time is known after the first one' : `about ${time}`}`,
-    status: (kind: StudyKind, done: number, of: number, left: string | null) =>
-      `${done}/${of} ${unit(kind)}s${left === null ? '' : `, ${left} left`}`,
-    current: (kind: StudyKind, number: number, of: number) => `${capital(unit(kind))} ${number} of ${rough[kind]}${of}`,
+      `${capital(`${count === 1 ? '' : rough[kind]}${plural(count, unit(kind))}`)}: ${time === null ? 'the time is known after the first one' : `about ${time}`}`,
+    /** @param of null = it is only estimated, and no further one is expected */
+    current: (kind: StudyKind, number: number, of: number | null) =>
+      `${capital(unit(kind))} ${number}${of === null ? '' : ` of ${rough[kind]}${of}`}`,
     left: (time: string) => `about ${time} left`,
+    overdue: 'taking longer than expected',
     /** @param variant empty in a repeat */
     ended: (number: number, of: number, variant: string, seed: number, summary: string) =>
       `Run ${number} of ${of}, ${variant === '' ? '' : `${variant}, `}seed ${seed}: ${summary}`,

@@ -30,6 +30,10 @@ export const janitor: typeof en.janitor = {
   waitingFor: (title, pid, others) =>
     `正在等待${title === null ? `进程 ${pid} 的运行` : `“${title}”（进程 ${pid}）`}结束${andOthers(others)}。`,
   waitingHere: (others) => `正在等待本窗口中的测量结束${andOthers(others)}。`,
+  startsIn: (minutes) => (minutes === 0 ? '不到 1 分钟后开始。' : `约 ${minutes} 分钟后开始。`),
+  startsAfter: (minutes) => `预计至少还要等 ${minutes} 分钟。`,
+  endUnknown: (title) => `无法预计${title === null ? '当前运行' : `“${title}”`}何时结束。`,
+  overdue: (title) => `${title === null ? '当前运行' : `“${title}”`}比预计的更久。`,
   leftQueue: '已在排队时取消，没有进行任何测量。',
   foreignFolder: (folder) => `${folder} 属于其他用户。`,
   setRuntimeFolder: '请把 XDG_RUNTIME_DIR 设为自己的目录。',

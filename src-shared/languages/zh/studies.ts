@@ -23,7 +23,7 @@ export const studies: typeof en.studies = {
   begunAnew: (kind, id, what) => `这是一次新的${names[kind]}，不是之前中断的 ${id}。不同之处：${listed(what)}。`,
   cannotContinue: (id, what) =>
     `无法继续 ${id}：${what.length === 0 ? '它已经完成，或者正在别处进行' : `${listed(what)}已经变了`}。`,
-  startAgain: '请重新开始一次对比。',
+  startAgain: (kind) => `请重新开始一次${names[kind]}。`,
   stoppedAtStart: (kind) => `${names[kind]}还没开始测量就被停止了。`,
   failed: (kind, why) => `${names[kind]}因出错而结束：${why}`,
   failedTwice: (why) => `同一个种子连续两次运行出错。用同一个计划、同样的次数再次启动，即可接着跑。${why}`,
@@ -57,10 +57,11 @@ export const studies: typeof en.studies = {
 
   progress: {
     estimate: (kind, count, time) =>
-      `${rough[kind]}${count} 次${unit(kind)}：${time === null ? '完成第一次后才能估算时间' : `约 ${time}`}`,
-    status: (kind, done, of, left) => `${done}/${of} 次${unit(kind)}${left === null ? '' : `，还需 ${left}`}`,
-    current: (kind, number, of) => `第 ${number} 次${unit(kind)}，${rough[kind] || '共 '}${of} 次`,
+      `${count === 1 ? '' : rough[kind]}${count} 次${unit(kind)}：${time === null ? '完成第一次后才能估算时间' : `约 ${time}`}`,
+    current: (kind, number, of) =>
+      `第 ${number} 次${unit(kind)}${of === null ? '' : `，${rough[kind] || '共 '}${of} 次`}`,
     left: (time) => `还需约 ${time}`,
+    overdue: '比预计的更久',
     ended: (number, of, variant, seed, summary) =>
       `第 ${number}/${of} 次，${variant === '' ? '' : `${variant}，`}种子 ${seed}：${summary}`,
     steps: {

@@ -1,5 +1,6 @@
 /** Computes when phases and faults begin and end, and how long success has to last to count as recovered. */
 import type { RaftSettings } from '../../raft'
+import { has } from '../capabilities'
 import type { FaultSpec, Plan, PlanPhase } from '../plan'
 import { planPhases } from '../sections/fields'
 
@@ -55,6 +56,10 @@ export function expectedRunMs(plan: Pick<Plan, 'phases' | 'cluster'>): number {
 
 /** Estimates how long several runs take, one after the other. @param durationMs of the plan */
 export const runsMs = (durationMs: number, runs: number): number => runs * (durationMs + AROUND_MS)
+
+/** The same for a plan; null = it has no load, so its time depends on what it finds. */
+export const estimateRunsMs = (plan: Plan, runs = 1): number | null =>
+  has(plan, 'load') ? runsMs(expectedRunMs(plan), runs) : null
 
 /**
  * Returns when a fault is planned to begin and end, in ms since load start; with `when`, the phase it has to begin in.

@@ -31,6 +31,13 @@ export interface StudyRecord extends RunLabels {
   attempts: (CountableRun & { variant: string })[]
 }
 
+/** What the lists of the window say about a study that is unfinished. A finished one has neither field. */
+export interface Continuable {
+  can_continue?: boolean | undefined
+  /** why it can't */
+  refusal?: Text | undefined
+}
+
 /** One measurement of one variant. Rounds count from 0, and all variants of a round have the same seed. */
 export interface Slot {
   variant: string
@@ -58,8 +65,10 @@ export interface StudyProgress extends Pick<Agenda, 'done'> {
   step: 'starting' | 'measuring' | 'calm' | 'stopping' | 'cleanup' | 'ended'
   /** measurements in all. `done` waits while disturbed ones are repeated */
   of: number
-  /** null = not known yet */
+  /** null = not known yet; 0 = it takes longer than expected */
   leftMs: number | null
+  /** from when `leftMs` counts, on the wall clock */
+  atWallMs: number
   /** what a person should know, such as that a measurement is repeated; may be empty */
   note: Text
 }

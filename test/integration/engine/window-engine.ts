@@ -10,14 +10,14 @@ import type { Sandbox } from './command-line'
 const ENGINE = fileURLToPath(new URL('../../../out/main/engine.js', import.meta.url))
 
 /** Resolves when the check-up and the engine have ended. */
-export async function progressOfCheckup<Channel extends 'checkup:start' | 'checkup:again'>(
+export async function progressOfCheckup<Channel extends 'checkup:start' | 'checkup:again' | 'checkup:continue'>(
   { data, dir }: Sandbox,
   channel: Channel,
   request: RequestOf<Channel>,
 ): Promise<(CheckupProgress | CheckupMoment)[]> {
   const engine = fork(ENGINE, [], { env: { ...process.env, FAULTLINE_DATA: data, XDG_RUNTIME_DIR: dir }, execArgv: [] })
   const sent: (CheckupProgress | CheckupMoment)[] = []
-  await new Promise<void>((resolve, reject) => {
+  const ended = new Promise<void>((resolve, reject) => {
     engine.on('message', (packed) => {
       const message = unpacked(packed as ProcessMessage)
       if ('result' in message && !message.result.ok) reject(new Error(String(message.result.error.message)))
@@ -27,7 +27,11 @@ export async function progressOfCheckup<Channel extends 'checkup:start' | 'check
     })
     engine.send({ id: 1, channel, request })
   })
-  engine.disconnect()
-  await once(engine, 'exit')
+  try {
+    await ended
+  } finally {
+    engine.disconnect()
+    await once(engine, 'exit')
+  }
   return sent
 }

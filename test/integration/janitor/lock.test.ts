@@ -83,7 +83,7 @@ describe('the queue', () => {
     expect(third!.ask().map(({ title }) => title)).toEqual([null, 'first', 'second'])
     run.release()
     expect(acquireMeasuring({ folder: dir })).toBeNull()
-    expect(second!.ask()).toEqual([{ pid: process.pid, title: 'first' }])
+    expect(second!.ask()).toEqual([{ pid: process.pid, title: 'first', leftMs: null }])
     expect(first!.ask()).toEqual([])
     acquireMeasuring({ folder: dir })!.release()
     expect(second!.ask()).toHaveLength(1)
@@ -91,6 +91,26 @@ describe('the queue', () => {
     first!.release()
     expect(third!.ask()).toEqual([])
     third!.release()
+    expect(readdirSync(dir)).toEqual(['measuring.gate'])
+  })
+
+  it('tells how long each one ahead still needs', () => {
+    const run = acquireMeasuring({ folder: dir })!
+    const [first, second] = ['first', 'second'].map((title) => joinQueue(title, dir))
+    const minutesAhead = () => second!.ask().map(({ leftMs }) => leftMs && Math.round(leftMs / 60_000))
+    expect(minutesAhead()).toEqual([null, null])
+    run.announce(180_000)
+    first!.announce(600_000)
+    expect(minutesAhead()).toEqual([3, 10])
+    run.release()
+    first!.ask()
+    expect(minutesAhead()).toEqual([10])
+    const own = acquireMeasuring({ folder: dir })!
+    own.announce(120_000)
+    expect(minutesAhead()).toEqual([2])
+    first!.announce(null) // more may follow in its turn
+    expect(minutesAhead()).toEqual([null])
+    for (const lock of [own, first!, second!]) lock.release()
     expect(readdirSync(dir)).toEqual(['measuring.gate'])
   })
 

@@ -161,7 +161,10 @@ it('a finding of call by call is told while the search runs, in the words that i
   expect(doing).toMatch(/^Call by call/)
   expect(found).toHaveLength(effects.findings.length)
   expect(checkupProgress.news(weak.result).map(({ line }) => line)).toEqual(expect.arrayContaining(found))
-  expect(checkupProgress.ended(weak.runs[0]!, 1, 2)).toBe('Run 1 of about 2, timeouts: failing calls on 2 links')
+  const before = { ...weak.result, rows: [{ ...weak.result.rows[0]!, id: 'timeouts', name: 'Single requests' }] }
+  expect(checkupProgress.ended(weak.runs[0]!, { kind: 'checkup', done: 0, of: 2 }, before)).toBe(
+    'Run 1 of about 2 (Single requests): failing calls on 2 links',
+  )
 })
 
 it('a weakness that is told while timeouts are measured is not told again, even if its title changes', () => {

@@ -31,3 +31,11 @@ it('uses one seed after another, without those whose faults would clash', () => 
   const { plan } = parsePlan('faultline: 1\ntitle: T\n', noDescriptions)
   expect(seedsFor([plan!], 42, 3)).toEqual({ seeds: [42, 43, 44], leftOut: [] })
 })
+
+it('the sources of containers count as programs, if the stopped study has recorded them', () => {
+  const of = (conditions: Conditions['conditions']): Conditions => ({ planText: '', seeds: [1], conditions })
+  const now = of({ programs: 'b', sources: 'd' })
+  for (const programs of ['a', 'b'])
+    expect(differencesOf(of({ programs, sources: 'c' }), now).map(String)).toEqual(['programs of the system'])
+  expect(differencesOf(of({ programs: 'b' }), now)).toEqual([])
+})
