@@ -6,7 +6,7 @@ import type { Agenda, Design, StudyHeader, StudyRuns } from '@shared/run/studies
 import { descriptionFor } from '@shared/descriptions/in-plan'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import type { Timeouts } from '@shared/timeouts/timeouts'
-import type { FaultInForce } from '../run/in-force'
+import type { FaultInForce } from '@shared/run/in-force'
 import { needsOf } from './base-plan'
 import { batteryOf } from './battery'
 import { earlyFindings } from './call-by-call'

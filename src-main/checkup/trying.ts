@@ -6,8 +6,8 @@ import type { Text } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { dials, serviceOf } from '@shared/plan/topology/services'
 import { UNNAMED } from '@shared/services/names'
+import type { FaultInForce } from '@shared/run/in-force'
 import { faultClause } from '../call-by-call/search/sentences'
-import type { FaultInForce } from '../run/in-force'
 
 const say = message.checkupReport.trying
 

@@ -13,10 +13,10 @@ import { Elections } from '@shared/run/figures/elections'
 import { objectiveOf } from '@shared/run/figures/slo'
 import { innerOf, type InnerSample, type RunEvent } from '@shared/run/records/event'
 import type { Phase } from '@shared/vocabulary/runs'
+import type { FaultInForce } from '@shared/run/in-force'
 import { currentLeader, isStaleLeader, type NodeProcess } from '../cluster/node-process'
 import type { ActiveFault } from '../faults/active-fault'
 import { proxyName } from '../tap/relay/proxy-name'
-import type { FaultInForce } from './in-force'
 import type { LoadWindow } from './live-load'
 import {
   ElectionSeries,

@@ -2,9 +2,10 @@
 import type { HookSetting } from '@shared/plan/faults/call-hook'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
+import type { BrokenLink } from '@shared/run/in-force'
 import type { LinkCall } from '@shared/run/records/calls'
 import type { Question, Round, RoundCall, RoundIdle, Sending } from '@shared/run/records/round'
-import { isLinkWait, type QuestionKind } from '@shared/vocabulary/timeouts'
+import { isLinkWait } from '@shared/vocabulary/timeouts'
 import type { CallNames } from '../../call-by-call/attempts/call-names'
 import type { Waiting } from '../../call-by-call/attempts/nodes'
 import { rounded } from '../../call-by-call/attempts/seen-calls'
@@ -28,11 +29,6 @@ export interface RoundContext {
   cluster: Cluster
   names: CallNames
   halt: Waiting
-}
-
-export interface BrokenLink {
-  link: string
-  kind: QuestionKind
 }
 
 export class LiveRound implements Disposable {

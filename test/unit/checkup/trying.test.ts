@@ -1,8 +1,8 @@
 /** What a check-up says that it is breaking, and where. */
 import { expect, it } from 'vitest'
 import type { Plan } from '@shared/plan/plan'
+import type { FaultInForce } from '@shared/run/in-force'
 import { describeTrying } from '../../../src-main/checkup/trying'
-import type { FaultInForce } from '../../../src-main/run/in-force'
 
 const clusterOf = (services: object[]) => ({ services }) as unknown as Plan['cluster']
 const SHOP = clusterOf([

@@ -1,6 +1,6 @@
 /** Sends the progress of a check-up to the window, which gets no frames of a study's runs. */
 import type { CheckupMoment, CheckupProgress } from '@shared/checkup/checkup'
-import type { CheckupRequest } from './checkups'
+import type { CheckupRequest } from '../checkup/checkups'
 
 type Listeners = Required<Pick<CheckupRequest, 'onProgress' | 'onEarly' | 'onTrying' | 'onResult'>>
 

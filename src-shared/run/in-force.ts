@@ -1,7 +1,12 @@
 /** The faults that are in force at one moment of a run, whether it has a load or sends single requests. */
-import type { FaultOnCall } from '@shared/call-by-call/settings'
-import type { LiveFrame } from '@shared/run/live'
-import type { BrokenLink } from '../timeouts/rounds/live-round'
+import type { FaultOnCall } from '../call-by-call/settings'
+import type { QuestionKind } from '../vocabulary/timeouts'
+import type { LiveFrame } from './live'
+
+export interface BrokenLink {
+  link: string
+  kind: QuestionKind
+}
 
 export type FaultInForce =
   | ({ origin: 'round' } & BrokenLink)
