@@ -71,6 +71,7 @@ export const timeoutValues = {
       return upperMs === null ? `at least ${duration(lowerMs)}` : `${duration(lowerMs)} to ${duration(upperMs)}`
     },
     inCode: 'no variable found',
+    notSought: 'not checked',
     limit: (by: 'outer' | 'promise' | 'default-promise', outer: string, ms: number): string =>
       by === 'outer'
         ? `${outer} gives up after ${duration(ms)}`

@@ -68,6 +68,7 @@ export const timeoutValues: typeof en.timeoutValues = {
       return upperMs === null ? `至少 ${duration(lowerMs)}` : `${duration(lowerMs)} 至 ${duration(upperMs)}`
     },
     inCode: '未找到变量',
+    notSought: '未检查',
     limit: (by, outer, ms) =>
       by === 'outer'
         ? `${outer} 在 ${duration(ms)} 后放弃`

@@ -39,7 +39,7 @@ export function timeoutAdvice({ report: { timeouts } }: Pick<ReportModel, 'repor
         list(
           wrong.map((one) => [
             strong(nameOf(one, changes)),
-            grammar.labelled('', grammar.sentences(adviceOn(one, settingOf(one)))),
+            grammar.labelled('', grammar.sentences(adviceOn(one, settingOf(one), wereSettingsSought(timeouts)))),
           ]),
         ),
       unstated && note(say.unknownLower),
@@ -53,6 +53,9 @@ export function timeoutAdvice({ report: { timeouts } }: Pick<ReportModel, 'repor
     { isTitled: true },
   )
 }
+
+/** Only `ask: failures` has `uses`, and it doesn't look for the setting behind a timeout. */
+const wereSettingsSought = ({ uses }: Timeouts): boolean => uses === undefined
 
 export const rangeText = ({ lower, upper, is_empty }: TimeoutRange): string =>
   is_empty ? say.empty : say.range(lower?.ms ?? null, upper[0]?.ms ?? null)
@@ -112,13 +115,22 @@ function rowOf(change: TimeoutChange, timeouts: Timeouts): Cell[] {
     nameOf(change, timeouts.advice!.changes),
     side === null ? today : signed('bad', today),
     rangeText(range),
-    setting ? (place ? grammar.noted(setting.name, place) : setting.name) : ms === null ? null : say.inCode,
+    setting
+      ? place
+        ? grammar.noted(setting.name, place)
+        : setting.name
+      : ms === null
+        ? null
+        : wereSettingsSought(timeouts)
+          ? say.inCode
+          : say.notSought,
   ]
 }
 
 function adviceOn(
   { link, timeout_ms, range, proposed, shared }: TimeoutChange,
   setting: TimeoutSetting | undefined,
+  wasSought: boolean,
 ): string[] {
   if (shared?.is_nested) return [say.sharedNested(setting!.name, shared.links)]
   const reasons = [
@@ -128,6 +140,9 @@ function adviceOn(
   ]
   if (range.is_empty) return reasons
   if (!setting)
-    return [(timeout_ms === null ? say.setOne : say.editCode)(callerOf(link), proposed?.ms ?? null), ...reasons]
+    return [
+      (timeout_ms === null || !wasSought ? say.setOne : say.editCode)(callerOf(link), proposed?.ms ?? null),
+      ...reasons,
+    ]
   return [proposed ? editText(setting, proposed.value!) : say.tooCoarse(setting.name), ...reasons]
 }
