@@ -119,6 +119,7 @@ const RUNS = ['p50', 'p99', 'leader', 'unknown', 'resource', 'traffic']
 
 const CHART = `
 figure { margin: 0 }
+figure.plot + p { margin-top: 8px }
 .map { max-width: 820px }
 .map.labelled { max-width: 960px }
 .map:has(.large) { max-width: none; overflow-x: auto }

@@ -93,6 +93,7 @@ export const comparisonAnswers = {
       `Test what is missing: compare again with --add-missing, or with “Add what is missing” in the window. If ${name} still wins, use it.`,
     aim: (name: string, faults: string[]) =>
       `Strengthen ${theFaults(faults)}, or inject it into the call that has this timeout, and compare again. If ${name} still wins, use it.`,
+    inEnvironment: (service: string) => `In the environment of ${service}, set:`,
     inPlan: 'In a plan, write:',
     onCommandLine: 'On the command line, add:',
     sameTest: 'To choose a setting, compare configurations that have the same faults, load, network and expectations.',
@@ -151,6 +152,14 @@ export const comparisonAnswers = {
     runAgain: 'Repeat the invalid run on a quiet computer, and compare again.',
   },
 
+  scorecard: {
+    title: 'What decides',
+    caption: (hasLimits: boolean) =>
+      `Bars are medians, scaled by column.${hasLimits ? ' Dashed lines are the expected limits, and ✕ marks a miss.' : ''}`,
+    direction: (figure: string, isMoreBetter: boolean) => `${figure} (${isMoreBetter ? 'more' : 'less'} is better)`,
+    missedIn: (missed: number, of: number) => `missed in ${missed} of ${of}`,
+    notRecommended: 'not recommended',
+  },
   values: {
     title: (figure: string) => `${capital(figure)} in each run`,
     caption: 'A point is a run. Runs without a value are not drawn.',

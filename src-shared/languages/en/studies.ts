@@ -253,7 +253,7 @@ export const studies = {
     slowest_ms: {
       title: 'Longest wait over time',
       caption:
-        'The slowest request, whether it succeeded or failed, in the middle run of each configuration at each moment.',
+        'The slowest request, whether it succeeded or failed, in the middle run of each configuration at each moment. A low line can mean that requests failed quickly.',
     },
     availabilityCurve: {
       title: 'Availability at each value',

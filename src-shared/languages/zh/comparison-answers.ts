@@ -84,6 +84,7 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
       `先补测所缺的情形：加上 --add-missing 再对比一次，或在窗口中点“补上所缺的情形”。如果 ${name} 仍然胜出，就采用它。`,
     aim: (name, faults) =>
       `加大${theFaults(faults)}的强度，或改为注入到使用这个超时的调用上，再对比一次。如果 ${name} 仍然胜出，就采用它。`,
+    inEnvironment: (service) => `在 ${service} 的环境变量中设置：`,
     inPlan: '在计划中这样写：',
     onCommandLine: '在命令行加上：',
     sameTest: '要选出设置，请对比故障、负载、网络和期望都相同的配置。',
@@ -137,6 +138,13 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
     runAgain: '在空闲的电脑上重跑无效的那次运行，再对比一次。',
   },
 
+  scorecard: {
+    title: '决定结果的指标',
+    caption: (hasLimits) => `条形为中位数，每列各有刻度。${hasLimits ? '虚线是期望的界限，✕ 表示未达到。' : ''}`,
+    direction: (figure, isMoreBetter) => `${figure}（越${isMoreBetter ? '高' : '低'}越好）`,
+    missedIn: (missed, of) => `${of} 次中 ${missed} 次未达到`,
+    notRecommended: '不推荐',
+  },
   values: {
     title: (figure) => spaced(`每次运行的${figure}`),
     caption: '一个点是一次运行。没有数值的运行未画出。',

@@ -208,7 +208,7 @@ export const studies: typeof en.studies = {
     },
     slowest_ms: {
       title: '最长等待随时间的变化',
-      caption: '最慢的请求（不论成败），每个时刻取各组配置居中的那次运行。',
+      caption: '最慢的请求（不论成败），每个时刻取各组配置居中的那次运行。线低也可能是因为请求很快就失败了。',
     },
     availabilityCurve: {
       title: '各取值下的可用性',

@@ -2,7 +2,7 @@
  * Draws a plot as SVG, for the window and for HTML files. Text and axes take the colour of their surroundings; the
  * other colours are visible on light and dark grounds.
  */
-import { widthOf } from '../words/width'
+import { widthOf, wrapped } from '../words/width'
 import type { Mark, PlotPoint, Plot } from './plot'
 
 const WIDTH = 720
@@ -10,6 +10,9 @@ const CHARACTER = 6.4
 const LINE = 18
 const TOP = 8
 const BOTTOM = 40
+const HEADING_LINE = 15
+/** for a bar and its label */
+const BAR_ROW = 42
 
 const COLOURS = ['#3b82c4', '#d9731a', '#2e9e6b', '#c75b9b', '#8e6fd0', '#a98b12', '#1f9baf', '#808890']
 const colourOf = (series: number): string => COLOURS[series % COLOURS.length]!
@@ -20,11 +23,16 @@ const dashOf = (series: number): string => (series < COLOURS.length ? '' : ' str
 export function plotSvg(plot: Plot): string {
   const { x, y, marks, series, summary, title } = plot
   const rows = marks.some(({ kind }) => kind === 'cell') || plot.series.length === 0 ? y.ticks.length : 0
-  const inner = Math.max(180, Math.min(640, rows * 34))
+  const inner = plot.headings ? rows * BAR_ROW : Math.max(180, Math.min(640, rows * 34))
   const left = Math.max(...y.ticks.map(({ label }) => widthOf(label)), 4) * CHARACTER + 28
   const legend = legendRows(series, WIDTH - left)
-  const top = TOP + legend.length * LINE + (y.name === '' ? 0 : LINE)
-  const height = top + inner + BOTTOM
+  const headings = (plot.headings ?? []).map(({ from, to, text: words }) => ({
+    from,
+    lines: wrapped(words, ((to - from) * (WIDTH - left - 12)) / CHARACTER),
+  }))
+  const headingsHeight = HEADING_LINE * Math.max(0, ...headings.map(({ lines }) => lines.length))
+  const top = TOP + legend.length * LINE + (y.name === '' ? 0 : LINE) + headingsHeight
+  const height = top + inner + (x.ticks.length === 0 ? TOP : BOTTOM)
   const at = ([px, py]: PlotPoint): [number, number] => [left + px * (WIDTH - left - 12), top + (1 - py) * inner]
   const text = (px: number, py: number, anchor: string, words: string, more = ''): string =>
     `<text x="${round(px)}" y="${round(py)}" text-anchor="${anchor}"${more}>${escaped(words)}</text>`
@@ -37,6 +45,11 @@ export function plotSvg(plot: Plot): string {
       ),
     ),
     ...(y.name === '' ? [] : [text(left, top - 8, 'start', y.name, ' opacity="0.7"')]),
+    ...headings.flatMap(({ from, lines }) =>
+      lines.map((line, row) =>
+        text(at([from, 0])[0], top - 4 - (lines.length - 1 - row) * HEADING_LINE, 'start', line, ' opacity="0.8"'),
+      ),
+    ),
     ...x.ticks.map(({ at: place, label }) => {
       const [px, py] = at([place, 0])
       return `<path d="M${round(px)} ${round(top)}V${round(py)}" stroke="currentColor" opacity="0.12"/>${place < 1 ? text(px, py + 16, 'middle', label) : text(WIDTH, py + 16, 'end', label)}`

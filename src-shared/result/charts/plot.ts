@@ -35,6 +35,8 @@ export interface Plot {
   summary: string
   x: PlotAxis
   y: PlotAxis
+  /** above the parts of a plot that have a scale of their own */
+  headings?: readonly { from: number; to: number; text: string }[]
   marks: readonly Mark[]
   /** names of the series, for the legend; empty if the axes name them */
   series: readonly string[]

@@ -188,7 +188,7 @@ export function seriesPlot({ configurations }: FigureResult, which: 'availabilit
     marks: [
       ...drawn[0]!.series.faults.flatMap(({ id, from_ms: fromMs, to_ms: toMs }): Mark[] => [
         { kind: 'box', series: LOOK.other, from: [fromMs / endMs, 0], to: [Math.min(1, toMs / endMs), 1] },
-        { kind: 'label', at: [fromMs / endMs, 0], text: id },
+        { kind: 'label', at: [fromMs / endMs, 0], text: id, side: 'right' },
       ]),
       ...drawn.flatMap(({ series, index }) =>
         linesOf(series).map((points): Mark => ({ kind: 'line', series: index, points })),

@@ -3,7 +3,6 @@ import { configurationWords, texts, words } from '../../languages'
 import type { Text } from '../../languages/text'
 import { translated } from '../../languages/translated'
 import { shortPath } from '../../plan/variants/comparison'
-import { timeoutsOf } from '../../plan/variants/timeout-costs'
 import { blindSpotNotices } from '../../run/blind-spots'
 import type { ComparisonOutcome } from '../../run/studies/comparison'
 import type {
@@ -15,7 +14,8 @@ import type {
   TriedValue,
 } from '../../run/studies/run-comparison'
 import type { Plot } from '../charts/plot'
-import { curvePlot, figureGrid, seriesPlot, tradeOffPlot, valuesPlot } from '../charts/study-plots'
+import { scorecardPlot } from '../charts/scorecard'
+import { curvePlot, figureGrid, seriesPlot, tradeOffPlot } from '../charts/study-plots'
 import {
   type Block,
   code,
@@ -29,12 +29,11 @@ import {
   type Section,
   type Tone,
 } from '../document'
-import { expectationLabel } from '../outcome'
-import { figureName } from '../words/figure-names'
 import { duration } from '../words/numbers'
 import { glanceBlocks, pairBlocks, resultTable, runTable } from './comparison-tables'
 import { describeConfigurations, settingsTable } from './configurations'
-import { decidingFigure, figureAnswer } from './figure-answer'
+import { figureAnswer } from './figure-answer'
+import { scoreColumns } from './figure-scores'
 import { type StudyHeadline, drawn, firstPage } from './first-page'
 import { describeValues } from './timeout-values'
 
@@ -51,7 +50,10 @@ export function describeComparison({ result, trials }: ComparisonOutcome): Docum
 function describeFigures(result: FigureResult): Document {
   const { recommendation, configurations, warnings, faults } = result
   const early = configurations.filter((one) => one.stopped_early).map((one) => one.name)
-  const [picture = null, ...charts] = plotsOf(result)
+  const names = configurations.map(({ name }) => name)
+  const picture = scorecardPlot(names, recommendation.name, scoreColumns(result))
+  const overTime = [seriesPlot(result, 'availability'), seriesPlot(result, 'slowest_ms')]
+  const charts = present([figureGrid(result), tradeOffPlot(result), ...overTime])
   const heading = configurationWords.columns.configuration
   const figuresOf = ({ figure, against }: ComparedConfiguration): (Spread | null)[] => [figure, against]
   return documentOf(result, {
@@ -79,35 +81,6 @@ function describeFigures(result: FigureResult): Document {
     ],
     method: say.figureMethod,
   })
-}
-
-/**
- * Returns the pictures, first the one that shows the figure which decides. If a timeout varies, the first shows its
- * price too: by availability alone the longest one looks best, and by response time the shortest.
- */
-function plotsOf(result: FigureResult): Plot[] {
-  const { configurations, faults, by } = result
-  const [availability, waits] = [seriesPlot(result, 'availability'), seriesPlot(result, 'slowest_ms')]
-  const deciding = decidingFigure(result)?.[0]
-  const valuesOf = ({ figure, expectations }: ComparedConfiguration): Spread['values'] =>
-    [figure, ...expectations].find((one) => one && expectationLabel(one) === expectationLabel(deciding!))?.values ?? []
-  const metric = deciding?.metric ?? by
-  const overTime = /^(response|latency)\./.test(metric)
-    ? waits
-    : /availability|failures/.test(metric)
-      ? availability
-      : null
-  const first =
-    overTime ??
-    (deciding &&
-      valuesPlot(
-        figureName(deciding, faults),
-        metric,
-        configurations.map((one) => ({ name: one.name, values: valuesOf(one) })),
-      ))
-  const tradeOff = tradeOffPlot(result)
-  const bothSides = timeoutsOf(configurations) && tradeOff
-  return [...new Set(present([bothSides, first, figureGrid(result), tradeOff, availability, waits]))]
 }
 
 function describeSearch(result: BreakingPoint): Document {

@@ -14,6 +14,7 @@ import {
   slowestPlot,
   trialsPlot,
 } from '../charts/plot'
+import { scorecardPlot } from '../charts/scorecard'
 import {
   type Block,
   type Cell,
@@ -28,7 +29,7 @@ import {
   table,
   type Table,
 } from '../document'
-import { duration } from '../words/numbers'
+import { duration, factor } from '../words/numbers'
 import { isDescribed, suitabilityOf } from './election-choice'
 import { type StudyHeadline, drawn, firstPage } from './first-page'
 
@@ -44,6 +45,7 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
   const curves = curvesOf(comparison, trials)
   const whenMeasured = (plot: (all: typeof curves) => Plot | null): Block | null =>
     curves.length === 0 ? null : drawn(plot(curves))
+  const bothSides = bothSidesPlot(comparison)
   const isOfFile = isDescribed(comparison.configurations)
   return {
     title: translated(title),
@@ -61,7 +63,7 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
           firstPage(answerOf(comparison), {
             end: endOf(comparison),
             warnings: warningsOf(comparison),
-            picture: whenMeasured(recoveredPlot),
+            picture: drawn(bothSides) ?? whenMeasured(recoveredPlot),
             glance: [glanceTable(comparison), note(answers.elections.medians)],
           }),
         ],
@@ -89,7 +91,11 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
           ),
           section('reasons', answers.sections.reasons, [paragraph(translated(comparison.recommendation.sentence))]),
           section('pairs', sections.pairs, pairs(comparison)),
-          section('trials', sections.trials, [whenMeasured(trialsPlot), whenMeasured(slowestPlot)]),
+          section('trials', sections.trials, [
+            bothSides && whenMeasured(recoveredPlot),
+            whenMeasured(trialsPlot),
+            whenMeasured(slowestPlot),
+          ]),
         ],
       ],
       [
@@ -102,6 +108,33 @@ export function describeConfigurations(comparison: Comparison, trials: readonly 
       ],
     ]),
   }
+}
+
+/** Returns null if all configurations are safe. Otherwise their speed alone would favour one that is not. */
+function bothSidesPlot(comparison: Comparison): Plot | null {
+  const { configurations, recommendation, limit_ms: limitMs, stall_ms: stallMs = NOISE.stallMs } = comparison
+  const { measured, safe } = suitabilityOf(configurations, stallMs)
+  if (safe.length === measured.length) return null
+  const { direction } = answers.scorecard
+  const times = measured.map(({ first_commit_ms: { median } }) => ({
+    value: median,
+    text: median === null ? say.beyond(duration(limitMs)) : duration(median),
+  }))
+  const elections = measured.map((one) => {
+    const value = one.needless_elections_per_min ?? null
+    const text = value === null ? '–' : factor(value)
+    return safe.includes(one)
+      ? { value, text }
+      : { value, text: texts.grammar.noted(text, answers.scorecard.notRecommended), isMet: false }
+  })
+  return scorecardPlot(
+    measured.map(({ name }) => name),
+    recommendation.name,
+    [
+      { title: direction(say.columns.commit, false), scores: times },
+      { title: direction(say.columns.needless, false), scores: elections },
+    ],
+  )
 }
 
 function answerOf(comparison: Comparison): StudyHeadline {

@@ -107,12 +107,12 @@ function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[
   const isHeldMore = best.expectations.length > 0 && best.held / best.trials > rival.held / rival.trials
   const tally = say.held(best.held, best.trials, rival.name, rival.held, rival.trials, ranking.length)
   const [gaps, price, seen] = [gapsOf(result), priceOf(result, ranking), noticed(result, ranking)]
-  const caveats = gaps.length > 0 ? gaps : price.length > 0 ? price : [say.onlyThese]
+  const caveats = gaps.length > 0 ? gaps : price
   return {
     tone: 'good',
     headline: headlines.winner(best.name, ranking.length),
     sentences: [...(isHeldMore ? [tally] : seen), ...caveats],
-    story: [...(isHeldMore ? seen : []), ...(gaps.length > 0 ? price : [])],
+    story: [...(isHeldMore ? seen : []), ...(gaps.length > 0 ? price : [say.onlyThese])],
     next: [adviceFor(best, result)],
     settings: best.settings,
   }

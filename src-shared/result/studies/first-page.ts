@@ -1,4 +1,4 @@
-/** The first page that all comparisons share: the answer, what happened, one picture, and what to do. */
+/** The first page that all comparisons share: the answer in one line, its picture, what happened, and what to do. */
 import { stringify } from 'yaml'
 import { grammar, texts } from '../../languages'
 import type { Plot } from '../charts/plot'
@@ -10,9 +10,9 @@ const say = texts.comparisonAnswers
 export interface StudyHeadline {
   tone: Tone
   headline: string
-  /** the evidence for the headline, and then its caveat */
+  /** the evidence for the headline, and a caveat that changes its meaning */
   sentences: readonly string[]
-  /** what was broken, and what users noticed */
+  /** below the picture: what was broken, and what users noticed */
   story: readonly string[]
   /** what to do */
   next: readonly string[]
@@ -39,8 +39,8 @@ export function firstPage(answer: StudyHeadline, { end, warnings, picture, glanc
     [
       verdictBlock(tone, headline, grammar.sentences(sentences), end),
       ...warnings.map(warning),
-      story.length > 0 && paragraph(grammar.sentences(story)),
       picture,
+      story.length > 0 && paragraph(grammar.sentences(story)),
       advice(grammar.sentences([...next, ...(pasted ? [pasted.place] : [])])),
       pasted && { kind: 'code', text: pasted.text },
       ...glance,
@@ -53,11 +53,19 @@ export const drawn = (plot: Plot | null): Block | null => plot && { kind: 'plot'
 
 /** Paths whose steps are all keys of maps. Others may pass through lists, whose items a snippet can't replace. */
 const IN_MAPS = /^(cluster\.(settings|env|raft|network)|load\.client)(\.[\w-]+)*$/
+const VARIABLE = /^cluster\.env\.([\w-]+)\.(\w+)$/
 
-/** Writes values as they stand in a plan, or else as options; null = there are none. */
+/** Writes the variables of one service as such, and other values as they stand in a plan, or else as options; null = there are none. */
 function pastedOf(settings: Record<string, unknown>): { place: string; text: string } | null {
   const entries = Object.entries(settings)
   if (entries.length === 0) return null
+  const services = new Set(entries.map(([path]) => VARIABLE.exec(path)?.[1]))
+  const [service] = services
+  if (service !== undefined && services.size === 1)
+    return {
+      place: say.next.inEnvironment(service),
+      text: entries.map(([path, value]) => `${VARIABLE.exec(path)![2]}=${String(value)}`).join('\n'),
+    }
   if (!entries.every(([path]) => IN_MAPS.test(path)))
     return {
       place: say.next.onCommandLine,

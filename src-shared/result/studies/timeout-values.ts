@@ -10,7 +10,7 @@ import { duration } from '../words/numbers'
 import { drawn, firstPage } from './first-page'
 
 const say = texts.timeoutValues.document
-const { percent, plot } = texts.timeoutValues
+const { answers, percent, plot } = texts.timeoutValues
 const { questions, sections } = configurationWords
 
 const TONES: Record<ValuesResult['recommendation']['answer'], Tone> = {
@@ -27,14 +27,19 @@ export function describeValues(result: ValuesResult): Document {
   const best = configurations.find(({ name }) => name === recommendation.name)
   const costs = configurations.flatMap((one) => one.costs ?? [])
   const isChange = answer === 'change'
+  // The stored answer begins with the sentence about the best value, and goes on about the others.
+  const answered = translated(recommendation.sentence)
+  const lead = best?.costs && answers.best(best.value_ms, best.costs.lost, best.costs.waited_ms)
+  const [opening, rest] =
+    lead && answered.startsWith(lead) ? [lead, answered.slice(lead.length).trim()] : [answered, '']
   const first = firstPage(
     {
       tone: result.valid ? TONES[answer] : 'invalid',
       headline: result.valid
         ? say.headline(answer, setting.name, best?.value_ms ?? 0)
         : configurationWords.headlines.invalid,
-      sentences: [translated(recommendation.sentence)],
-      story: [say.story(texts.timeouts.callOn(call, link), latencyMs)],
+      sentences: [opening],
+      story: [say.story(texts.timeouts.callOn(call, link), latencyMs), ...(rest === '' ? [] : [rest])],
       next: [
         isChange ? editText(setting, best!.value) : say.next(answer, range.is_empty ? null : rangeText(range)),
         ...(isChange && result.also_sets.length > 0 ? [say.alsoSets(result.also_sets)] : []),

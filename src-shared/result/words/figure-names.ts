@@ -8,7 +8,9 @@ import { duration } from './numbers'
 const say = texts.comparisonAnswers
 const { metrics: names, afterEnd, theFault } = texts.opening.expectations
 
-type Scoped = Pick<Spread, 'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'check' | 'link'>
+type Scope = 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'check' | 'link'
+/** a figure of a result, or an expectation of a plan */
+type Scoped = Pick<Spread, 'metric'> & { [Key in Scope]?: Spread[Key] | null }
 
 /** Returns a name such as "longest response time for browse while stock was frozen". */
 export function figureName(figure: Scoped, faults: readonly PlannedFault[] = []): string {

@@ -30,6 +30,7 @@ function firstPageOf({ parts }: Document) {
     kinds: blocks.map(({ kind }) => kind),
     headline,
     sentence,
+    picture: blocks.find((block) => block.kind === 'plot')?.plot,
     story: plain(paragraphs.slice(0, -2)),
     next: plain(paragraphs.at(-1)!).trim(),
     pasted: blocks.find((block) => block.kind === 'code')?.text,
@@ -60,18 +61,50 @@ describe('configurations of a plan', () => {
   it('open with a clear winner, its caveat, what was broken, what users noticed, and the setting', () => {
     const page = pageOf('300ms, 3s')
     expect(page).toMatchObject({
-      kinds: ['verdict', 'text', 'plot', 'text', 'code', 'table', 'text'],
+      kinds: ['verdict', 'plot', 'text', 'text', 'code', 'table', 'text'],
       headline: 'readTimeout 300ms is better',
-      sentence: 'It held in 6 of 6 runs, and readTimeout 3s in 0 of 3. Not tested: other faults, loads and values.',
+      sentence: 'It held in 6 of 6 runs, and readTimeout 3s in 0 of 3.',
       next: 'Use readTimeout 300ms. In a plan, write:',
       pasted: 'load:\n  client:\n    readTimeout: 300ms',
     })
     expect(page.story).toMatch(/^In each run, every node was slow for 2 s \(.*\) and the leader was frozen for 2 s\./)
+    expect(page.story).toContain('Not tested: other faults, loads and values.')
     expect(page.story).toContain(
       'The longest response time after the leader was frozen was 300 ms with readTimeout 300ms, and 3 s with',
     )
     const pasted = parsePlan(`faultline: 1\ntitle: T\n${page.pasted}\n`, noDescriptions).plan!
     expect(timeoutOf(pasted)).toBe(300)
+  })
+
+  it('have a picture in which only the winner meets everything, although a loser is ahead in each figure', () => {
+    const draw = (plan: Plan): Drawn => ({
+      values: {
+        availability: timeoutOf(plan) < 100 ? 0.02 : timeoutOf(plan) < 1_000 ? 0.95 : 0.99,
+        'response.max': timeoutOf(plan),
+      },
+    })
+    const { headline, picture } = pageOf('50ms, 300ms, 2s', { draw })
+    expect(headline).toBe('readTimeout 300ms is best')
+    const rows = picture!.y.ticks.map(({ at, label }) => [
+      label,
+      ...picture!.marks
+        .flatMap((mark) => (mark.kind === 'label' && Math.abs(mark.at[1] - at) < 0.1 ? mark.text : []))
+        .toSorted(),
+    ])
+    expect(rows).toEqual([
+      ['readTimeout 50ms', '✓ 50 ms', '✕ 2.00 %'],
+      ['✓ readTimeout 300ms', '✓ 300 ms', '✓ 95.00 %'],
+      ['readTimeout 2s', '✓ 99.00 %', '✕ 2 s'],
+    ])
+  })
+
+  it('have a picture with the figure and its price, and without marks, if nothing is expected', () => {
+    const { picture } = pageOf('300ms, 3s', { plan: PLAN.replace(/expect:.*\n/, '') })
+    expect(picture!.headings!.map(({ text }) => text)).toEqual([
+      'Longest response time (less is better)',
+      'Share of good answers (more is better)',
+    ])
+    expect(picture!.summary).not.toMatch(/[✓✕]/)
   })
 
   it('name the winner also if a situation was not tested, while scripts get no recommendation', () => {
@@ -212,7 +245,7 @@ describe('election timeouts', () => {
   it('open with the winner, its caveat and its setting', () => {
     const page = pageOf(compared([FAST, SLOW]))
     expect(page).toMatchObject({
-      kinds: ['verdict', 'text', 'plot', 'text', 'code', 'table', 'text'],
+      kinds: ['verdict', 'plot', 'text', 'text', 'code', 'table', 'text'],
       headline: '100–200 ms is better',
       sentence: expect.stringMatching(
         /^After a crash .* in 1\d\d ms, against 3\d\d ms with 200–400 ms\. Not tested: a cluster under load/,
@@ -229,6 +262,7 @@ describe('election timeouts', () => {
       story: expect.stringContaining('100–200 ms is not recommended'),
     })
     expect(page.table![0]).toContain('Needless elections per minute')
+    expect(page.picture!.summary).toMatch(/✕ 30\S* \(not recommended\) \(100–200 ms\)/)
   })
 
   it('call none better that is only as fast, and name none after too few trials', () => {
@@ -262,7 +296,7 @@ describe('stored results', () => {
 
   it('two repeats open with the one that held more often beyond chance', () => {
     expect(pageOf(repeatOf(withTimeout('3s'), 2_500), repeatOf(withTimeout('300ms'), 100))).toMatchObject({
-      kinds: ['verdict', 'text', 'plot', 'text'],
+      kinds: ['verdict', 'plot', 'text', 'text'],
       headline: 'B (readTimeout 300ms) is better',
       sentence: expect.stringMatching(
         /^B \(readTimeout 300ms\) held in 6 of 6 runs, and A \(readTimeout 3s\) in 0 of 6\. Not tested/,

@@ -257,7 +257,7 @@ it('draws every chart within its frame and escapes names', () => {
   const plots = blocksOf(describeConfigurations(comparison, records)).flatMap((block) =>
     block.kind === 'plot' ? [block.plot] : [],
   )
-  expect(plots.map(({ id }) => id)).toEqual(['recovered', 'price', 'trials', 'slowest'])
+  expect(plots.map(({ id }) => id)).toEqual(['scorecard', 'price', 'recovered', 'trials', 'slowest'])
   for (const plot of plots) {
     const places = plot.marks
       .flatMap((mark) => ('points' in mark ? mark.points : 'at' in mark ? [mark.at] : [mark.from, mark.to]))

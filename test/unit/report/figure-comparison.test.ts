@@ -198,7 +198,7 @@ it('shows a table with intervals, a heatmap for two values, the trade-off and th
   const draw = (plan: Plan, round: number) => available(0.95 + round / 1_000, timeoutOf(plan))
   const document = describeComparison({ ...compared(comparison, draw, { timeline: model.timeline }), trials: [] })
   const plots = blocksOf(document).flatMap((block) => (block.kind === 'plot' ? block.plot.id : []))
-  expect(plots).toEqual(['trade-off', 'availability', 'grid', 'slowest_ms'])
+  expect(plots).toEqual(['scorecard', 'grid', 'trade-off', 'availability', 'slowest_ms'])
   const html = htmlOf(document)
   expect(html).toContain('readTimeout 1s · retry.times 2')
   expect(html).toContain('(95.00 to 95.50')
