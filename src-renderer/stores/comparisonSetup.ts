@@ -2,6 +2,8 @@
  * The plan of a comparison that is set up as a table: a row for each configuration, a column for each value that
  * differs.
  */
+import { has } from '@shared/plan/capabilities'
+import { outlineOf } from '@shared/plan/parse'
 import { asYaml } from '@shared/yaml/edit'
 import { parseDuration } from '@shared/yaml/units'
 import { NOISE } from '@shared/vocabulary/studies'
@@ -66,6 +68,12 @@ const DIFFERENCE_MS = 500
 /** The paths of the settings that a description has, with their defaults. */
 export const settingPaths = ({ settings }: Description): Map<string, string> =>
   new Map(Object.entries(settings).map(([name, setting]) => [SETTINGS + name, setting.text]))
+
+/** Whether a described system has a leader to crash, and settings to vary. */
+export function suitsTrials(system: string, description: Description): boolean {
+  const plan = outlineOf(`faultline: 1\ncluster: { system: ${asYaml(system)} }`, () => ({ description }))?.plan
+  return !!plan && has(plan, 'quorum') && has(plan, 'leader') && settingPaths(description).size > 0
+}
 
 /** How a comparison of a described system begins: with two values of its first setting. */
 export function describedSetup(system: string, description: Description): Setup {

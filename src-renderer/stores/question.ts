@@ -1,8 +1,16 @@
 /** The plan that Compare starts from, and what is asked about it. */
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { withSituations } from '@shared/plan/editing/compare-edit'
 import { parsePlan } from '@shared/plan/parse'
+import {
+  planToCompare,
+  servicesReading,
+  suggestedFaults,
+  USUAL_SLOW_MS,
+} from '@shared/plan/templates/faults-to-compare'
+import { offeredFaults } from '@shared/plan/templates/first-plan'
 import { missingSituations } from '@shared/plan/variants/timeout-costs'
+import type { Description } from '@shared/descriptions/description'
 import { withReferences } from '@shared/descriptions/in-plan'
 import { comparison } from './comparison'
 import { descriptions } from './descriptions'
@@ -15,7 +23,7 @@ import { createStore } from './store'
 
 /** the key of the plan that is open in the planner */
 export const OPEN_PLAN = 'open'
-/** the key of the first plan of a system */
+/** the key of the plan that is made for a system */
 export const OF_SYSTEM = 'system'
 
 export interface ChosenPlan {
@@ -25,6 +33,8 @@ export interface ChosenPlan {
   title?: string
   /** must not depend on its folder */
   text: string
+  /** with it, the text follows the faults that the user ticks */
+  system?: { reference: string; description: Description; unusedLinks: readonly string[] }
 }
 
 export const ownKey = (id: string): string => `own:${id}`
@@ -47,6 +57,24 @@ export const question = createStore('question', () => {
   /** entries that the plan lacked, as they are written */
   const added = shallowRef<readonly string[]>([])
 
+  /** the ids of a system's faults; null = the user has not changed the suggested ones */
+  const ticked = shallowRef<readonly string[] | null>(null)
+  const slowMs = ref(USUAL_SLOW_MS)
+  const system = computed(() => plan.value?.system)
+  const offered = computed(() => {
+    const { description, reference, unusedLinks } = system.value ?? {}
+    return description ? offeredFaults(description, reference!, unusedLinks!, slowMs.value) : []
+  })
+  const faults = computed(() => {
+    const paths = form.value.kind === 'search' ? [form.value.find] : form.value.varied.map(({ path }) => path)
+    const callers = paths.flatMap((path) => (system.value ? servicesReading(path, system.value.description) : []))
+    const ids = ticked.value ?? suggestedFaults(offered.value, callers)
+    return offered.value.filter(({ id }) => ids.includes(id))
+  })
+  const faultsKey = computed(() => faults.value.map(({ fault }) => fault).join())
+  let writtenKey = ''
+  watch(faultsKey, (key) => key === writtenKey || writeFaults())
+
   const values = computed(() => planValues(plan.value?.text ?? ''))
   /** the plan with the question; null = the form is not complete */
   const text = computed(() => plan.value && askedPlan(plan.value.text, form.value, values.value))
@@ -60,6 +88,26 @@ export const question = createStore('question', () => {
     plan.value = chosen
     form.value = formOf(chosen?.text ?? '')
     added.value = []
+    ticked.value = null
+    writeFaults()
+  }
+
+  function tick(id: string, isTicked: boolean): void {
+    const others = faults.value.map((one) => one.id).filter((other) => other !== id)
+    ticked.value = isTicked ? [...others, id] : others
+  }
+
+  /** Writes the plan of a system anew. The form forgets the faults that are no longer in it. */
+  function writeFaults(): void {
+    if (!system.value) return
+    const { description, reference } = system.value
+    writtenKey = faultsKey.value
+    plan.value = { ...plan.value!, text: planToCompare(description, reference, plan.value!.title!, faults.value) }
+    const kept = (path: string): string => (values.value.some((one) => one.path === path) ? path : '')
+    for (const one of form.value.varied) one.path = kept(one.path)
+    form.value.find = kept(form.value.find)
+    const { fault, during: _, ...unscoped } = form.value.by
+    if (fault && !faults.value.some(({ id }) => id === fault)) form.value.by = unscoped
   }
 
   /** Shows Compare for a plan, without the result of an earlier comparison. @param from where its Back button leads */
@@ -82,5 +130,21 @@ export const question = createStore('question', () => {
     added.value = [...added.value, ...completed.added]
   }
 
-  return { plan, form, added, values, text, parsed, missing, startFrom, open, search, addMissing }
+  return {
+    plan,
+    form,
+    added,
+    slowMs,
+    offered,
+    faults,
+    values,
+    text,
+    parsed,
+    missing,
+    tick,
+    startFrom,
+    open,
+    search,
+    addMissing,
+  }
 })

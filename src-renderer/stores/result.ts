@@ -1,5 +1,4 @@
 /** The open result, and saving its report. */
-import { nextTick } from 'vue'
 import type { ReportFormat } from '@shared/result/formats'
 import { checkup } from './checkup'
 import { comparison } from './comparison'
@@ -27,12 +26,9 @@ export const result = createStore('result', () => {
     await judgeAgain(run)
   }
 
-  /** Its result stands below the form of the Compare screen. */
   async function openComparison(id: string): Promise<void> {
     navigation.go('compare')
     await comparison.open(id)
-    await nextTick()
-    if (comparison.shown?.result.comparison === id) document.querySelector('.screen article')?.scrollIntoView()
   }
 
   /** Adds what today's rules make of an old run. The reported result is already shown. */

@@ -1,6 +1,7 @@
 <!-- Compare: configurations of any plan, the breaking point of one value, or the recovery from a leader's crash. -->
 <script setup lang="ts">
-import { computed, onBeforeUnmount, onMounted } from 'vue'
+import { computed, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
+import type { ComparisonSummary } from '@shared/api/contract'
 import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { documentFormatNames } from '@shared/result/formats'
@@ -13,6 +14,7 @@ import MeasuringPanel from '../../parts/MeasuringPanel.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SaveMenu from '../../parts/SaveMenu.vue'
 import { comparison } from '../../stores/comparison'
+import { navigation } from '../../stores/navigation'
 import { question } from '../../stores/question'
 import PlanChoice from './PlanChoice.vue'
 import QuestionForm from './QuestionForm.vue'
@@ -20,52 +22,75 @@ import TrialForm from './TrialForm.vue'
 
 onMounted(comparison.list)
 
-/** Values for a link are chosen in a result of timeouts, so none of the forms belongs to them. */
-const isOfLink = computed(() => comparison.shown !== null && 'link' in comparison.shown.result)
-onBeforeUnmount(closeLink)
+/** From the page of a system, the screen is about that system only. */
+const isOfSystem = computed(() => navigation.current === 'systems')
 
-function closeLink(): void {
-  if (isOfLink.value && !comparison.isMeasuring) comparison.shown = null
+/** Values for a link are chosen beside that link, and the form of trials has nothing to do with another result. */
+const isFormless = computed(() => {
+  const result = comparison.shown?.result
+  return !!result && ('link' in result || (question.plan === null && !('control' in result)))
+})
+onBeforeUnmount(closeResult)
+
+function closeResult(): void {
+  if (isFormless.value && !comparison.isMeasuring) comparison.shown = null
 }
 
 /** A comparison in progress may be of another kind than the form. */
 const showsTrials = computed(() =>
   comparison.isMeasuring ? comparison.progress?.kind === 'trials' : question.plan === null,
 )
+const isListed = ({ comparison: id, title }: ComparisonSummary): boolean =>
+  !isOfSystem.value ||
+  id === comparison.shown?.result.comparison ||
+  (!isFormless.value && (question.plan === null || title === question.plan.title))
 /** without the comparison in progress */
 const earlier = computed(() =>
-  comparison.stored.filter((one) => !comparison.isMeasuring || one.comparison !== comparison.progress?.study),
+  comparison.stored.filter(
+    (one) => isListed(one) && (!comparison.isMeasuring || one.comparison !== comparison.progress?.study),
+  ),
 )
-const document = computed(() =>
-  isOfLink.value || comparison.shown?.result.configurations.some(({ trials }) => trials > 0)
-    ? describeComparison(comparison.shown!)
-    : null,
+const document = computed(() => {
+  const { shown } = comparison
+  const hasContent = shown && ('link' in shown.result || shown.result.configurations.some(({ trials }) => trials > 0))
+  return hasContent ? describeComparison(shown) : null
+})
+
+const top = useTemplateRef('top')
+watch(
+  () => comparison.shown?.result.comparison,
+  () => top.value?.scrollIntoView({ block: 'nearest' }),
 )
 </script>
 
 <template>
   <div class="listing">
-    <header>
+    <header ref="top">
       <BackButton />
       <h1 class="one-line">{{ t.app.nav.compare }}</h1>
-      <p v-if="!isOfLink" class="soft">{{ showsTrials ? t.compare.intro : t.study.intro }}</p>
+      <p v-if="!document" class="soft">{{ showsTrials ? t.compare.intro : t.study.intro }}</p>
     </header>
-    <PlanChoice v-if="!comparison.isMeasuring && !isOfLink" />
-    <TrialForm v-if="showsTrials && !isOfLink"><MeasuringPanel :progress="comparison.progress" /></TrialForm>
-    <MeasuringPanel v-else-if="comparison.isMeasuring" :progress="comparison.progress" />
-    <QuestionForm v-else-if="!isOfLink" />
+    <template v-if="comparison.isMeasuring">
+      <TrialForm v-if="showsTrials"><MeasuringPanel :progress="comparison.progress" /></TrialForm>
+      <MeasuringPanel v-else :progress="comparison.progress" />
+    </template>
     <!-- The first part of a document is as high as its container. Here it is only as high as its content, because this element has no fixed height. -->
     <div v-if="document">
       <DocumentView :document="document">
         <template v-if="!comparison.isMeasuring" #actions>
-          <button v-if="isOfLink" type="button" class="action" @click="closeLink">
+          <button v-if="isFormless && !isOfSystem" type="button" class="action" @click="closeResult">
             {{ texts.timeoutValues.form.other }}
           </button>
           <SaveMenu :formats="documentFormatNames" @save="comparison.save" />
         </template>
       </DocumentView>
     </div>
-    <PanelBox v-if="comparison.stored.length > 0" :title="t.compare.stored">
+    <template v-if="!comparison.isMeasuring && !(isFormless && document)">
+      <PlanChoice v-if="!isOfSystem" />
+      <TrialForm v-if="showsTrials" />
+      <QuestionForm v-else />
+    </template>
+    <PanelBox v-if="earlier.length > 0" :title="t.compare.stored">
       <ul>
         <li v-for="one in earlier" :key="one.comparison">
           <button

@@ -1,20 +1,20 @@
 <!-- Chooses what Compare starts from: the crash of an idle leader, or any plan. -->
 <script setup lang="ts">
-import { computed, onMounted } from 'vue'
+import { computed, onMounted, shallowRef, watchEffect } from 'vue'
 import { translated } from '@shared/languages/translated'
 import { t } from '../../i18n'
 import { loadable } from '../../stores/engine'
 import { library } from '../../stores/library'
 import { examples } from '../../stores/lists'
 import { planner } from '../../stores/planner'
-import { OF_SYSTEM, OPEN_PLAN, ownKey, question, readOwnPlan } from '../../stores/question'
+import { type ChosenPlan, OF_SYSTEM, OPEN_PLAN, ownKey, question, readOwnPlan } from '../../stores/question'
 import { systems } from '../../stores/systems'
 
 interface Choice {
   key: string
   title: string
   /** null = it can't be read, and the notice says why */
-  read(): Promise<string | null> | string
+  read(): Promise<string | null> | string | null
 }
 
 const { value: comparisons, load } = loadable('comparisons:examples')
@@ -27,10 +27,13 @@ const shipped = ({ id, title, text }: { id: string; title: string; text: string 
 })
 
 /** It stays in the list when the user looks at another plan. */
-const ofSystem = question.plan?.key === OF_SYSTEM ? question.plan : null
+const ofSystem = shallowRef<ChosenPlan | null>(null)
+watchEffect(() => {
+  if (question.plan?.key === OF_SYSTEM) ofSystem.value = question.plan
+})
 
 const groups = computed((): Record<keyof typeof t.study.groups, Choice[]> => ({
-  system: ofSystem ? [{ key: OF_SYSTEM, title: ofSystem.title!, read: () => ofSystem.text }] : [],
+  system: ofSystem.value ? [{ key: OF_SYSTEM, title: ofSystem.value.title!, read: () => null }] : [],
   open:
     planner.isOpen || question.plan?.key === OPEN_PLAN
       ? [
@@ -50,6 +53,7 @@ const groups = computed((): Record<keyof typeof t.study.groups, Choice[]> => ({
 
 async function choose(event: Event): Promise<void> {
   const { value: key } = event.target as HTMLSelectElement
+  if (key === OF_SYSTEM) return question.startFrom(ofSystem.value)
   const choice = Object.values(groups.value)
     .flat()
     .find((one) => one.key === key)

@@ -6,8 +6,11 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { capabilitiesOf, countedLinks, has, lacking } from '@shared/plan/capabilities'
 import { type Metric, metricNames, metrics } from '@shared/plan/expectations/metrics'
+import { plannedFaultsOf } from '@shared/plan/faults/planned'
 import { outlineOf } from '@shared/plan/parse'
 import { expectedMs, expectedRuns, REPEATS_MAX } from '@shared/plan/variants/run-comparison'
+import { plainLimit } from '@shared/result/opening/expectations'
+import { brokenText, figureName } from '@shared/result/words/figure-names'
 import { duration } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
 import PanelBox from '../../parts/PanelBox.vue'
@@ -15,6 +18,7 @@ import { comparison } from '../../stores/comparison'
 import { descriptions } from '../../stores/descriptions'
 import { live } from '../../stores/live'
 import { question } from '../../stores/question'
+import FaultTicks from './FaultTicks.vue'
 import FieldSelect from './FieldSelect.vue'
 
 const { form, values } = storeToRefs(question)
@@ -28,6 +32,14 @@ const figures = computed(() => {
 const lacksOwnValues = computed(
   () =>
     plan.value && has(plan.value, 'commands') && !values.value.some(({ at }) => /^cluster\.(settings|env)\./.test(at)),
+)
+const isOfSystem = computed(() => question.plan?.system !== undefined)
+const planned = computed(() => (plan.value ? plannedFaultsOf(plan.value) : []))
+const expectations = computed(() =>
+  (plan.value?.expect ?? []).map((one) => {
+    const limit = translated(plainLimit({ metric: one.metric, expected: one.is }))
+    return texts.grammar.labelled(texts.comparisonAnswers.column(figureName(one, planned.value), null), limit)
+  }),
 )
 const links = computed(() => (plan.value ? countedLinks(plan.value.cluster) : []))
 
@@ -88,18 +100,18 @@ const problems = computed(() =>
         </p>
         <template v-if="form.kind === 'figures'">
           <div v-for="(one, i) in form.varied" :key="i" class="varied">
-            <FieldSelect v-model="one.path" :values="values" :aria-label="t.study.field(i + 1)" />
-            <input
-              v-model.lazy.trim="one.values"
-              type="text"
-              spellcheck="false"
-              :placeholder="exampleOf(one.path)"
-              :aria-label="t.study.values(i + 1)"
-            />
+            <label class="plan-field"
+              >{{ t.study.field(i + 1) }}
+              <FieldSelect v-model="one.path" :values="values" :aria-label="t.study.field(i + 1)"
+            /></label>
+            <label class="plan-field">
+              {{ t.study.values(i + 1) }}
+              <input v-model.lazy.trim="one.values" type="text" spellcheck="false" :placeholder="exampleOf(one.path)" />
+            </label>
             <button
+              v-if="form.varied.length > 1"
               type="button"
               class="action quiet"
-              :disabled="form.varied.length < 2"
               :aria-label="t.study.removeField(i + 1)"
               @click="form.varied.splice(i, 1)"
             >
@@ -116,7 +128,7 @@ const problems = computed(() =>
             {{ t.study.figure }}
             <select v-model="metric">
               <option v-for="name in figures" :key="name" :value="name" :title="translated(metrics[name].help)">
-                {{ name }}
+                {{ texts.comparisonAnswers.column(figureName({ metric: name }), null) }}
               </option>
             </select>
           </label>
@@ -155,12 +167,13 @@ const problems = computed(() =>
           <span v-if="ready" class="soft">{{
             texts.studies.progress.estimate(ready.kind, expectedRuns(ready), duration(expectedMs(ready)))
           }}</span>
+          <span v-else-if="question.text === null" class="soft">{{ t.study.incomplete }}</span>
         </p>
       </form>
     </PanelBox>
     <PanelBox :title="t.study.preview">
       <div class="in-column gap-2">
-        <p v-if="question.text === null" class="soft">{{ t.study.incomplete }}</p>
+        <FaultTicks v-if="isOfSystem" />
         <p v-for="(problem, i) in problems" :key="i" :class="problem.severity === 'error' ? 'tone-bad' : 'soft'">
           {{ translated(problem.message) }}
           <span v-if="problem.suggestion" class="soft">→ {{ translated(problem.suggestion) }}</span>
@@ -170,9 +183,9 @@ const problems = computed(() =>
         </p>
         <div v-if="question.missing.length > 0" class="in-column gap-2" role="status">
           <p v-for="{ situation, unjudged } in question.missing" :key="situation" class="caution">
-            {{ texts.studies.answers.missing(situation, unjudged) }}
+            {{ isOfSystem ? t.study.faults.missing[situation] : texts.studies.answers.missing(situation, unjudged) }}
           </p>
-          <p>
+          <p v-if="!isOfSystem">
             <button type="button" class="action" @click="question.addMissing()">{{ t.study.addMissing }}</button>
           </p>
         </div>
@@ -180,16 +193,13 @@ const problems = computed(() =>
           <p class="soft">{{ t.study.added }}</p>
           <p v-for="entry in question.added" :key="entry" class="mono small selectable">{{ entry }}</p>
         </template>
-        <dl v-if="plan" class="facts">
-          <dt>{{ t.plans.timeline }}</dt>
-          <dd>{{ texts.grammar.series(plan.timeline.map(({ id, fault }) => texts.grammar.noted(id, fault))) }}</dd>
-          <dt>{{ t.study.expectations }}</dt>
-          <dd class="expectations" tabindex="0">
-            <p v-for="(one, i) in plan.expect" :key="i" class="mono">
-              {{ [one.metric, one.op, one.fault, one.is].filter(Boolean).join(' ') }}
-            </p>
-          </dd>
-        </dl>
+        <p v-if="plan && !isOfSystem">{{ texts.grammar.sentences(brokenText(planned)) }}</p>
+        <template v-if="expectations.length > 0">
+          <h3 class="soft">{{ t.study.expectations }}</h3>
+          <ul class="expectations" tabindex="0" :aria-label="t.study.expectations">
+            <li v-for="(one, i) in expectations" :key="i">{{ one }}</li>
+          </ul>
+        </template>
       </div>
     </PanelBox>
   </div>
@@ -199,15 +209,16 @@ const problems = computed(() =>
 .varied {
   display: grid;
   grid-template-columns: minmax(0, 1fr) auto;
-  gap: var(--gap-1) var(--gap-2);
+  gap: var(--gap-2) 0;
 }
 
-/* The name of a field can be long, so its values are below it. */
-.varied select {
-  grid-column: 1 / -1;
+.varied label {
+  grid-column: 1;
 }
 
 .expectations {
+  display: grid;
+  gap: var(--gap-1);
   max-height: 200px;
   overflow-y: auto;
 }

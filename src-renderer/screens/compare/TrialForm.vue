@@ -15,9 +15,18 @@ import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SystemSelect from '../../parts/SystemSelect.vue'
 import { comparison } from '../../stores/comparison'
-import { comparisonPlan, describedSetup, initialSetup, OFFERED, settingPaths } from '../../stores/comparisonSetup'
+import {
+  comparisonPlan,
+  describedSetup,
+  initialSetup,
+  OFFERED,
+  settingPaths,
+  suitsTrials,
+} from '../../stores/comparisonSetup'
 import { live } from '../../stores/live'
+import { navigation } from '../../stores/navigation'
 import { systems } from '../../stores/systems'
+import { compare } from '../systems/actions'
 import ConfigurationTable from './ConfigurationTable.vue'
 
 const { setup } = storeToRefs(comparison)
@@ -35,9 +44,11 @@ function choose(system: string): void {
         ? initialSetup(system)
         : { ...setup.value, system }
 }
-watch([description, () => setup.value.system], () => {
-  if (description.value && setup.value.paths[0] === '')
-    setup.value = describedSetup(setup.value.system, description.value)
+watch([description, () => setup.value.system], async ([found, reference]) => {
+  if (!found || setup.value.paths[0] !== '') return
+  if (suitsTrials(reference, found)) return void (setup.value = describedSetup(reference, found))
+  await compare({ reference, name: found.name, description: found }, navigation.current)
+  setup.value = initialSetup()
 })
 const text = computed(() =>
   comparisonPlan(

@@ -1,18 +1,16 @@
 /** What can be done with a system, for the buttons on its page. */
-import { has } from '@shared/plan/capabilities'
-import { asYaml } from '@shared/yaml/edit'
 import { withSystem } from '@shared/plan/editing/fitting'
-import { outlineOf } from '@shared/plan/parse'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { emptyPlan } from '@shared/plan/templates/new-plan'
 import { type Description, namedRequestsOf } from '@shared/descriptions/description'
 import type { CallGraph } from '@shared/services/service'
+import { isFileReference } from '@shared/descriptions/in-plan'
 import { t } from '../../i18n'
 import { comparison } from '../../stores/comparison'
-import { describedSetup, initialSetup } from '../../stores/comparisonSetup'
+import { describedSetup, initialSetup, suitsTrials } from '../../stores/comparisonSetup'
 import { descriptions } from '../../stores/descriptions'
 import { live } from '../../stores/live'
-import { navigation } from '../../stores/navigation'
+import { type MainScreen, navigation } from '../../stores/navigation'
 import { planner } from '../../stores/planner'
 import { OF_SYSTEM, question } from '../../stores/question'
 import { systems } from '../../stores/systems'
@@ -54,16 +52,21 @@ export async function openPlan(system: UsedSystem): Promise<void> {
   navigation.go('plans')
 }
 
-/** Opens Compare with crashes of the leader if the whole system has one, and otherwise with its first plan. */
-export async function compare(system: UsedSystem): Promise<void> {
-  const { reference, description } = system
-  if (description) await systems.read(reference)
-  const plan = outlineOf(`faultline: 1\ncluster: { system: ${asYaml(reference)} }`, descriptions.value)?.plan
-  if (!plan || !has(plan, 'quorum') || !has(plan, 'leader'))
-    return question.open({ key: OF_SYSTEM, title: titleOf(system), text: planOf(system) }, 'systems')
+/**
+ * Opens Compare with crashes of the leader if the whole system has one, and settings to vary. Otherwise it offers the
+ * faults of the system's links.
+ * @param from where its Back button leads
+ */
+export async function compare(system: UsedSystem, from: MainScreen = 'systems'): Promise<void> {
+  const { reference, description, unusedLinks = [] } = system
+  if (description && isFileReference(reference)) await systems.read(reference)
+  if (description && !suitsTrials(reference, description)) {
+    const title = t.study.systemTitle(system.name)
+    return question.open({ key: OF_SYSTEM, title, text: '', system: { reference, description, unusedLinks } }, from)
+  }
   if (comparison.setup.system !== reference)
     comparison.setup = description ? describedSetup(reference, description) : initialSetup(reference)
-  question.open(null, 'systems')
+  question.open(null, from)
 }
 
 const titleOf = ({ name }: UsedSystem): string => t.ownSystems.next.planTitle(name)

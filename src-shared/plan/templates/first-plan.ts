@@ -26,6 +26,16 @@ export interface FirstFault {
   fault: string
 }
 
+export const FAULT_EFFECTS = ['slow', 'hangs', 'errors', 'down'] as const
+export type FaultEffect = (typeof FAULT_EFFECTS)[number]
+
+export interface OfferedFault extends FirstFault {
+  effect: FaultEffect
+  /** null = the users */
+  caller: string | null
+  callee: string
+}
+
 /**
  * @param reference the description, as the plan has to name it
  * @param unused the links that no request has used in a trial; they get no faults
@@ -39,19 +49,10 @@ export function firstPlan(
   chosen?: FirstFault[],
 ): string {
   const system = `cluster: { system: ${asYaml(reference)} }`
-  const plan = outlineOf(`faultline: 1\n${system}`, () => ({ description }))!.plan!
+  const { plan, inUse, called, entry } = findReached(description, reference, unused)
   const { services, nodes } = plan.cluster
-  const inUse = services.map((one) => ({
-    ...one,
-    calls: one.calls.filter((to) => !unused.includes(`${one.name}->${to}`)),
-  }))
-  // A fault that only a worker meets is not exercised, unless a request waits for its jobs or checks them.
   const workers = services.filter(({ isWorker }) => isWorker)
-  const entries = services.filter((service) => entryServices([service], sendable(plan.workload.requests)).length > 0)
-  const reached = Array.from(reachedFrom(plan.cluster, entries), ({ name }) => name)
-  const called = inUse.filter(({ name }) => inUse.some((one) => reached.includes(one.name) && one.calls.includes(name)))
-  const faults =
-    chosen ?? (called.length > 0 ? faultsOfDependencies(called, inUse) : faultsOfEntry(entries[0] ?? services[0]!))
+  const faults = chosen ?? (called.length > 0 ? faultsOfDependencies(called, inUse) : faultsOfEntry(entry))
   const named = namedRequestsOf(description).filter(isMixed)
   const { client } = description
   const mix = client.kind === 'requests' && client.read === null ? ', mix: { put: 100 }' : ''
@@ -85,37 +86,90 @@ export function firstPlan(
   ].join('\n')
 }
 
+/** Returns the faults of each link that requests reach. The links to one service share the fault that takes it down. */
+export function offeredFaults(
+  description: Description,
+  reference: string,
+  unused: readonly string[],
+  slowMs: number,
+): OfferedFault[] {
+  const { inUse, called, entry } = findReached(description, reference, unused)
+  if (called.length === 0) return faultsOfEntry(entry, slowMs)
+  return inUse.flatMap(({ name: caller, calls }) =>
+    called
+      .filter(({ name }) => calls.includes(name))
+      .flatMap((callee) => {
+        const isShared = inUse.some((other) => other.name !== caller && other.calls.includes(callee.name))
+        return faultsOnLink(caller, callee, isShared ? `${caller}-${callee.name}` : callee.name, slowMs)
+      }),
+  )
+}
+
+function findReached(description: Description, reference: string, unused: readonly string[]) {
+  const plan = outlineOf(`faultline: 1\ncluster: { system: ${asYaml(reference)} }`, () => ({ description }))!.plan!
+  const { services } = plan.cluster
+  const inUse = services.map((one) => ({
+    ...one,
+    calls: one.calls.filter((to) => !unused.includes(`${one.name}->${to}`)),
+  }))
+  // A fault that only a worker meets is not exercised, unless a request waits for its jobs or checks them.
+  const entries = services.filter((service) => entryServices([service], sendable(plan.workload.requests)).length > 0)
+  const reached = Array.from(reachedFrom(plan.cluster, entries), ({ name }) => name)
+  const called = inUse.filter(({ name }) => inUse.some((one) => reached.includes(one.name) && one.calls.includes(name)))
+  return { plan, inUse, called, entry: entries[0] ?? services[0]! }
+}
+
 /**
  * Each dependency is slow once, and gone once. To keep the plan short, only one of them also hangs and answers with
  * errors: the last one that speaks HTTP, if any does.
  */
 function faultsOfDependencies(called: readonly PlanService[], services: readonly PlanService[]): FirstFault[] {
   const closer = called.findLast(({ speaks }) => traitsOf(speaks).hasStatuses) ?? called.at(-1)!
-  return called.flatMap(({ name, control, isLed, speaks }) => {
-    const callers = services.filter(({ calls }) => calls.includes(name))
-    const link = `${callers.length === 1 ? callers[0]!.name : '*'}->${name}`
-    // The user's own stop command runs only in a plan that the user has written for it.
-    const down =
-      control === 'signals'
-        ? `fault: crash, target: ${isLed ? 'leader' : name}`
-        : `fault: partition, mode: refuse, target: ${asYaml(link)}`
-    const hangs = { id: `${name}-hangs`, fault: `fault: partition, mode: stall, target: ${asYaml(link)}` }
-    const errors = traitsOf(speaks).namesStatuses
-      ? { id: `${name}-unavailable`, fault: `fault: grpc-error, code: UNAVAILABLE, target: ${asYaml(link)}` }
-      : { id: `${name}-503`, fault: `fault: http-error, status: 503, target: ${asYaml(link)}` }
-    return [
-      { id: `${name}-slow`, fault: `fault: latency, latency: ${SLOW_MS}ms, target: ${asYaml(link)}` },
-      { id: `${name}-down`, fault: down },
-      ...(name === closer.name ? [hangs, ...(traitsOf(speaks).hasStatuses ? [errors] : [])] : []),
-    ]
+  return called.flatMap((callee) => {
+    const callers = services.filter(({ calls }) => calls.includes(callee.name))
+    return faultsOnLink(callers.length === 1 ? callers[0]!.name : '*', callee, callee.name, SLOW_MS).filter(
+      ({ effect }) => callee === closer || effect === 'slow' || effect === 'down',
+    )
   })
 }
 
-/** Without dependencies, the service that gets the requests is the target. */
-function faultsOfEntry({ name, control, hasPeers, isLed }: PlanService): FirstFault[] {
-  if (hasPeers) return [{ id: 'crash-1', fault: `fault: crash, target: ${isLed ? 'leader' : 'any'}` }]
+/** @param prefix of the ids of the faults that act on the link */
+function faultsOnLink(caller: string, callee: PlanService, prefix: string, slowMs: number): OfferedFault[] {
+  const { name, control, isLed, speaks } = callee
+  const target = `target: ${asYaml(`${caller}->${name}`)}`
+  const offer = (effect: FaultEffect, id: string, fault: string): OfferedFault => ({
+    id,
+    fault: `fault: ${fault}`,
+    effect,
+    caller,
+    callee: name,
+  })
+  const errors = traitsOf(speaks).namesStatuses
+    ? offer('errors', `${prefix}-unavailable`, `grpc-error, code: UNAVAILABLE, ${target}`)
+    : offer('errors', `${prefix}-503`, `http-error, status: 503, ${target}`)
   return [
-    { id: `${name}-slow`, fault: `fault: latency, latency: 100ms, path: client, target: ${name}` },
-    ...(control === 'signals' ? [{ id: `${name}-down`, fault: `fault: crash, target: 1 of ${name}` }] : []),
+    offer('slow', `${prefix}-slow`, `latency, latency: ${slowMs}ms, ${target}`),
+    // The user's own stop command runs only in a plan that the user has written for it.
+    control === 'signals'
+      ? offer('down', `${name}-down`, `crash, target: ${isLed ? 'leader' : name}`)
+      : offer('down', `${prefix}-down`, `partition, mode: refuse, ${target}`),
+    offer('hangs', `${prefix}-hangs`, `partition, mode: stall, ${target}`),
+    ...(traitsOf(speaks).hasStatuses ? [errors] : []),
+  ]
+}
+
+/** Without dependencies, the service that gets the requests is the target. */
+function faultsOfEntry({ name, control, hasPeers, isLed }: PlanService, slowMs = 100): OfferedFault[] {
+  const offer = (effect: FaultEffect, id: string, fault: string): OfferedFault => ({
+    id,
+    fault: `fault: ${fault}`,
+    effect,
+    caller: null,
+    callee: name,
+  })
+  if (hasPeers) return [offer('down', 'crash-1', `crash, target: ${isLed ? 'leader' : 'any'}`)]
+  return [
+    offer('slow', `${name}-slow`, `latency, latency: ${slowMs}ms, path: client, target: ${name}`),
+    ...(control === 'signals' ? [offer('down', `${name}-down`, `crash, target: 1 of ${name}`)] : []),
   ]
 }

@@ -2,20 +2,30 @@
 import type * as en from '../../en/window/study'
 
 export const study: typeof en.study = {
-  intro: '哪组取值最好？计划到什么程度就不再达标？',
+  intro: '故障下哪组取值最好？临界点在哪里？',
   from: '基于',
   leaderCrash: '空闲集群的 leader 崩溃（快速试验）',
   groups: {
-    system: '系统的第一份计划',
+    system: '系统',
     open: '正在编辑',
     own: '我的计划',
     comparisons: '对比示例',
     examples: '计划示例',
   },
+  systemTitle: (system) => `${system} 该用哪组取值？`,
+  faults: {
+    link: '故障位置',
+    effects: { slow: '变慢', hangs: '挂起', errors: '报错', down: '宕机' },
+    latency: '变慢时的延迟（ms）',
+    missing: {
+      dead: '请在使用此超时的链路上勾选“挂起”，否则最长的取值总是显得最好。',
+      slow: '请在使用此超时的链路上勾选“变慢”，否则最短的取值总是显得最好。',
+    },
+  },
   question: '问题',
   kinds: { figures: '对比取值', search: '查找临界点' },
-  field: (n) => `参数 ${n}`,
-  values: (n) => `参数 ${n} 的取值`,
+  field: (n) => `要改变的参数${n > 1 ? `（${n}）` : ''}`,
+  values: (n) => `要尝试的取值${n > 1 ? `（${n}）` : ''}`,
   chooseField: '选择参数…',
   fields: {
     groups: {
@@ -38,13 +48,13 @@ export const study: typeof en.study = {
       within: '等待条件的时限',
     },
     weight: (request) => `${request} 的权重`,
-    noOwn: '要对比服务自己的超时，请在描述文件中把对应的变量加入该服务的“env”。',
+    noOwn: '要对比服务自己的超时，请让它从变量读取超时，并在 compose 文件或系统描述中设置该变量。',
   },
   example: (value) => `用逗号分隔；当前为 ${value}`,
   noExample: '用逗号分隔',
   addField: '再对比一个参数',
   removeField: (n) => `删除参数 ${n}`,
-  searched: '参数',
+  searched: '要改变的参数',
   lowest: '从',
   highest: '到',
   figure: '对比指标',
