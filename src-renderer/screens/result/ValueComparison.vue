@@ -37,11 +37,7 @@ const look = (): Promise<void> => load({ run: props.run, link: link.value })
 watch([() => props.run, link], look, { immediate: true })
 // The user follows the advice in an editor, and then comes back.
 window.addEventListener('focus', look)
-let isShown = true
-onBeforeUnmount(() => {
-  isShown = false
-  window.removeEventListener('focus', look)
-})
+onBeforeUnmount(() => window.removeEventListener('focus', look))
 
 const timesIn = (typed: string) =>
   typed
@@ -79,6 +75,7 @@ const explanation = computed(() => {
 })
 
 async function start(): Promise<void> {
+  const { screen } = navigation
   isStarting.value = true
   const hasBegun = await comparison.startValues({
     run: props.run,
@@ -88,7 +85,7 @@ async function start(): Promise<void> {
     valuesMs: msIn(values.value),
   })
   isStarting.value = false
-  if (hasBegun && isShown) navigation.go('compare', navigation.current)
+  if (hasBegun && navigation.screen === screen) navigation.go('compare', navigation.current)
 }
 </script>
 
