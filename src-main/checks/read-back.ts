@@ -45,18 +45,15 @@ export class ReadBack {
     }
   }
 
-  /** Reads the checks of single requests during the load, instead of afterwards. `endWatch` returns their readings. */
+  /** Reads the checks of single requests during the load, instead of afterwards. */
   watch(context: ReadBackContext): void {
     if (this.subjects?.workload.checks!.some(isWatched))
       this.watching = new CheckWatch(this.subjects, { ...context, nodes: this.nodesOf(context) })
   }
 
-  get isFailing(): boolean {
-    return this.watching?.isFailing ?? false
-  }
-
-  async endWatch(): Promise<CheckReading[]> {
-    return (await this.watching?.finish()) ?? []
+  /** null = nothing is read during the load */
+  get watched(): CheckWatch | null {
+    return this.watching
   }
 
   /** Call it when the last request has settled. */

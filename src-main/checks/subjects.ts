@@ -29,6 +29,9 @@ export interface CheckSubject extends Sent {
 
 export class Subjects {
   private sent: Sent[] = []
+  /** the newest of the forgotten requests, within the same bounds */
+  private older: Sent[] = []
+  private olderChars = 0
   /** what the forgotten requests were looked up by, for the checks that count rows */
   private readonly forgotten = new Set<string>()
   private chars = 0
@@ -46,15 +49,29 @@ export class Subjects {
     this.sent.push({ op, outcome, startNs, settledNs, values })
   }
 
-  /** Drops the requests that have settled before this time. */
+  /** Sets the requests aside that have settled before this time. Only `withForgotten` still has them. */
   forget(beforeNs: number): void {
     const counting = (this.workload.checks ?? []).filter((check) => check.kind === 'one-row')
     for (const sent of this.sent.filter(({ settledNs }) => settledNs < beforeNs)) {
       this.chars -= charsOf(sent.values)
+      this.olderChars += charsOf(sent.values)
+      this.older.push(sent)
       for (const check of counting)
         if (check.each === sent.op) this.forgotten.add(keyOf(check, addressOf(check.asks), sent))
     }
     this.sent = this.sent.filter(({ settledNs }) => settledNs >= beforeNs)
+    let dropped = 0
+    while (this.older.length - dropped > REQUESTS_MAX || this.olderChars > CHARS_MAX)
+      this.olderChars -= charsOf(this.older[dropped++]!.values)
+    this.older.splice(0, dropped)
+  }
+
+  /** Returns a copy that also has the forgotten requests, so that it knows what later ones have deleted of theirs. */
+  withForgotten(): Subjects {
+    const all = new Subjects(this.workload)
+    all.sent = [...this.older, ...this.sent]
+    all.isFull = this.isFull
+    return all
   }
 
   /** Whether a request that was left out may have deleted or replaced something. */

@@ -293,7 +293,7 @@ export class Experiment {
 
   /** Whether a check that is read during the load is failing now. */
   get isHarmingData(): boolean {
-    return this.toRead?.isFailing ?? false
+    return this.toRead?.watched?.isFailing ?? false
   }
 
   /** Ends a warm-up of unknown length. */
@@ -345,13 +345,22 @@ export class Experiment {
     }
   }
 
-  /** Undoes all faults and ends the load, at the same time: requests in flight settle sooner without faults. */
+  /**
+   * Undoes all faults and ends the load, at the same time: requests in flight settle sooner without faults. Only a drill
+   * that was played to its end first reads its data again.
+   */
   async breakOff(): Promise<void> {
-    const { recorder, source } = this.context
+    const { halt, recorder, source } = this.context
+    const watched = this.toRead?.watched
     this.monitor?.stop()
-    const undone = endTogether(source.faults.map(({ active }) => active))
+    const undo = () => endTogether(source.faults.map(({ active }) => active))
+    const isPlayed = watched && (halt.reason?.end ?? 'COMPLETED') === 'COMPLETED'
+    const read = isPlayed ? this.finishLoad().then(() => watched.readAgain()) : null
+    const undone = read ? read.then(undo, undo) : undo()
     if (source.loadStartNs !== null)
-      await this.finishLoad().finally(async () => recorder.add('readings', await this.toRead!.endWatch()))
+      await (read ?? this.finishLoad()).finally(async () =>
+        recorder.add('readings', (await watched?.finish(undone)) ?? []),
+      )
     await undone
   }
 

@@ -58,10 +58,15 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
   const excused = readings.filter(({ found }) => found === 'excused').length
   const unread = of - holding.length - missing.length - excused
   const counts = { of, excused, unread: unread + reissued }
+  // What was first read after the load could not be lost later.
+  const readOnce = holding.filter(
+    (one) => one.isDuringLoad && !one.isRepeated && one.atNs / 1e6 < history.run.horizonMs,
+  ).length
   const rest = [
     ...(unread > 0 ? [say.unread(unread, of, whyUnread(readings, history))] : []),
     ...(reissued > 0 ? [say.reissued(reissued)] : []),
     ...(excused > 0 ? [say.excused(excused)] : []),
+    ...(readOnce > 0 ? [say.readOnce(readOnce)] : []),
   ]
   if (missing.length > 0 && check.isImplied && !isLossByFault(missing, holding, spans)) {
     const summary = sentences([say.mayExpire(missing.length, of, each), ...rest])
@@ -70,15 +75,18 @@ function judgeEffects(check: PlanCheck, history: History): Conclusion {
   if (missing.length > 0) {
     const waitedMs = missing.reduce((least, one) => Math.min(least, one.waitedMs), Infinity)
     const { where, ...violations } = placed(missing.map(seenIn), spans, say.acknowledged)
-    const byDoubling = Map.groupBy(missing, ({ isDoubled }) => isDoubled === true)
-    const [lost, doubled] = [byDoubling.get(false), byDoubling.get(true)]
+    const kinds = Map.groupBy(missing, ({ isDoubled, isRepeated }) =>
+      isDoubled ? 'doubled' : isRepeated ? 'gone' : 'lost',
+    )
+    const [lost, gone, doubled] = [kinds.get('lost'), kinds.get('gone'), kinds.get('doubled')]
     const summary = sentences([
       ...(lost ? [(isDuringLoad ? say.late : say.missing)(lost.length, of, each, waitedMs, commonest(lost)!)] : []),
+      ...(gone ? [say.lostLater(gone.length, of, each, commonest(gone)!)] : []),
       ...(doubled ? [say.countedTwice(doubled.length, of, each, commonest(doubled)!)] : []),
       ...where,
       ...rest,
     ])
-    return { ...counts, ...violations, ...(!lost && { doubled: true }), verdict: 'violated', summary }
+    return { ...counts, ...violations, ...(!lost && !gone && { doubled: true }), verdict: 'violated', summary }
   }
   if (of === 0) return { ...counts, verdict: 'unknown', summary: say.noneAcknowledged(each) }
   if (counts.unread > 0 || holding.length === 0) return { ...counts, verdict: 'unknown', summary: sentences(rest) }

@@ -87,6 +87,10 @@ export const declaredChecks = {
       `${count(missing)} of ${plural(of, `acknowledged ${each} request`)} still lacked ${missing === 1 ? 'its' : 'their'} effect ${duration(waitedMs)} after the load (${found}).`,
     late: (late: number, of: number, each: string, waitedMs: number, found: string) =>
       `${count(late)} of ${plural(of, `acknowledged ${each} request`)} still lacked ${late === 1 ? 'its' : 'their'} effect ${duration(waitedMs)} after the answer (${found}).`,
+    lostLater: (lost: number, of: number, each: string, found: string) =>
+      `${count(lost)} of ${plural(of, `acknowledged ${each} request`)} had ${lost === 1 ? 'its' : 'their'} effect at first, but no longer at the end (${found}).`,
+    readOnce: (requests: number) =>
+      `${plural(requests, 'effect was', 'effects were')} not read again at the end, so a later loss would not show.`,
     allWhenRead: (requests: number, each: string) =>
       `No effect was missing for ${plural(requests, `acknowledged ${each} request`)}.`,
     countedTwice: (doubled: number, of: number, each: string, found: string) =>

@@ -82,6 +82,9 @@ export const declaredChecks: typeof en.declaredChecks = {
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(missing)} 个在负载结束 ${duration(waitedMs)} 后仍未生效（${found}）。`,
     late: (late, of, each, waitedMs, found) =>
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(late)} 个在响应 ${duration(waitedMs)} 后仍未生效（${found}）。`,
+    lostLater: (lost, of, each, found) =>
+      `${count(of)} 个已确认的 ${each} 请求中，有 ${count(lost)} 个起初已生效，结束时却丢失了（${found}）。`,
+    readOnce: (requests) => `有 ${count(requests)} 个请求在结束时没有再次读取，即使后来丢失也看不出来。`,
     allWhenRead: (requests, each) => `${count(requests)} 个已确认的 ${each} 请求都已生效。`,
     countedTwice: (doubled, of, each, found) =>
       `${count(of)} 个已确认的 ${each} 请求中，有 ${count(doubled)} 个的计数本应为 1，实际却更大（${found}）。`,

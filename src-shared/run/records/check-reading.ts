@@ -21,6 +21,8 @@ export interface CheckReading {
   waitedMs: number
   /** present in a drill, which doesn't wait for the end of the load: `waitedMs` counts from the request's answer */
   isDuringLoad?: true
+  /** present in a drill if the effect was there, and was read again at the end. If it then `fails`, it was lost */
+  isRepeated?: true
   found: Found
   /** what was found instead, or why nothing was */
   why?: Text

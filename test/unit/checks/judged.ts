@@ -8,6 +8,7 @@ import type { TimedRun } from '../../../src-main/judge/timed-run'
 type Records = Partial<Pick<TimedRun, 'readings' | 'calls' | 'closing'>> & { requests: Partial<Request>[] }
 
 export function judged(check: PlanCheck, records: Records, faults: History['faults'] = []) {
-  const run = { header: { host: {} }, closing: { end: 'COMPLETED' }, readings: [], calls: [], ...records }
+  const whole = { header: { host: {} }, closing: { end: 'COMPLETED' }, horizonMs: Infinity }
+  const run = { ...whole, readings: [], calls: [], ...records }
   return judgeDeclared(check, { run, faults, completeUntilNs: Infinity } as unknown as History)
 }

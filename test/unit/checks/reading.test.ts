@@ -1,5 +1,6 @@
 /** From real requests to the verdict: what the engine remembers, what it reads from a server afterwards, and the judge. */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import type { CheckReading } from '@shared/run/records/check-reading'
 import type { SettledRequest } from '@shared/run/records/operation'
 import type { Query } from '@shared/descriptions/checks/check'
 import type { NamedClient } from '@shared/descriptions/named/request'
@@ -36,6 +37,11 @@ async function runOf(text: string, reply: Reply) {
   return {
     service,
     nodes,
+    subjects,
+    judge(readings: CheckReading[]) {
+      const result = judged(checks[0]!, { readings, requests: operations.map(({ op, outcome }) => ({ op, outcome })) })
+      return { ...result, summary: String(result.summary) }
+    },
     async send(...names: string[]) {
       for (const name of names) await sender.send(name, 20_000)
     },
@@ -107,6 +113,54 @@ it('during the load, finds an effect that was late although it is there in the e
     'id=1': 'fails',
     'id=2': 'holds',
     'id=3': 'holds',
+  })
+})
+
+describe('at the end of a drill', () => {
+  /** Returns when three orders were found, and forgotten as after a minute. */
+  async function watched() {
+    const answers: Record<string, number> = {}
+    const { stored, reply } = orders(answers)
+    let reads = 0
+    const run = await runOf(ORDERS, (...request) => {
+      if (request[0].method === 'GET') reads++
+      return reply(...request)
+    })
+    await run.send('order', 'order', 'order')
+    const watch = run.watch()
+    await until('all were read', () => reads === 3)
+    await run.send('view') // the answers have arrived by then
+    run.subjects.forget(Infinity)
+    return { run, watch, stored, answers }
+  }
+
+  it('finds an effect that was there and is lost, and none that a user has deleted', async () => {
+    const { run, watch, stored } = await watched()
+    await run.send('remove')
+    const [lost] = stored
+    stored.delete(lost!)
+    await watch.readAgain()
+    expect(run.judge(await watch.finish())).toMatchObject({
+      ...{ verdict: 'violated', violations: 1, excused: 1, examples: [{ request: `id=${lost!.at(-1)}` }] },
+      summary: expect.stringContaining('had its effect at first, but no longer at the end'),
+    })
+  })
+
+  it('takes neither an answer that a fault fakes nor a loss by the clean-up for a loss', async () => {
+    const { run, watch, stored, answers } = await watched()
+    answers['/orders/1'] = 404
+    await watch.readAgain()
+    delete answers['/orders/1']
+    stored.delete('/orders/2')
+    const { verdict, summary } = run.judge(await watch.finish())
+    expect([verdict, summary]).toEqual(['ok', 'No effect was missing for 3 acknowledged order requests.'])
+  })
+
+  it('says what could not be read again', async () => {
+    const { run, watch, answers } = await watched()
+    answers['/orders/1'] = 503
+    await watch.readAgain()
+    expect(run.judge(await watch.finish()).summary).toContain('1 effect was not read again at the end')
   })
 })
 
