@@ -8,7 +8,7 @@ import { ACTION_ID, drillActions, isAction, subjectsOf } from '@shared/plan/temp
 import { type Controls, controlsOf } from '@shared/plan/templates/drill-controls'
 import type { DrillEntry } from '@shared/run/drills/drill'
 import type { Description } from '@shared/descriptions/description'
-import type { LiveDrill } from '@shared/run/drills/live'
+import { isUnderWay, type LiveDrill } from '@shared/run/drills/live'
 import type { DrillAction } from '@shared/vocabulary/drills'
 import type { Run } from '../run/run'
 
@@ -17,6 +17,8 @@ type Shown = LiveDrill['actions'][number]
 export class Operator {
   /** `faults`: their ids. The id of an action is that of its first fault */
   private readonly actions: (Shown & { faults: string[] })[] = []
+  /** the actions, with their subjects, that wait until the run can take their faults */
+  private readonly beginning = new Set<string>()
   private known: { begun: string; controls: Controls } | null = null
 
   constructor(
@@ -38,7 +40,10 @@ export class Operator {
     return this.known.controls
   }
 
-  /** A refusal is an outcome, not an error. @throws FaultlineError if the action has no such subject */
+  /**
+   * A refusal by the system is an outcome, not an error.
+   * @throws FaultlineError if the action has no such subject, or is already running or in effect
+   */
   async act(
     action: DrillAction,
     subject: string,
@@ -52,19 +57,25 @@ export class Operator {
     )
     const node =
       action === 'rollback' ? `${subject} (${controls.changes.find(({ id }) => id === subject)!.place})` : subject
+    const named = `${action} ${subject}`.trim()
+    if (this.beginning.has(named) || isUnderWay(this.actions, action, subject))
+      throw new FaultlineError('busy', message.debriefs.errors.underWay(named))
+    this.beginning.add(named)
     const faults: string[] = []
     try {
       for (const fault of drillActions[action].faults(subject, plan, controls))
         faults.push(await run.inject(fault, ACTION_ID))
       const id = faults[0]!
-      this.actions.push({ id, action, node, atMs, state: 'running', reason: '', faults })
+      this.actions.push({ id, action, subject, node, atMs, state: 'running', reason: '', faults })
       this.record({ what: 'action', id, action, node, refused: null })
     } catch (error) {
       if (!(error instanceof FaultlineError)) throw error
       for (const fault of faults) await run.endFault(fault)
       const id = `${ACTION_ID}refused-${this.actions.length + 1}`
-      this.actions.push({ id, action, node, atMs, state: 'failed', reason: error.text, faults: [] })
+      this.actions.push({ id, action, subject, node, atMs, state: 'failed', reason: error.text, faults: [] })
       this.record({ what: 'action', id, action, node, refused: error.text })
+    } finally {
+      this.beginning.delete(named)
     }
   }
 

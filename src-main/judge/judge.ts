@@ -176,7 +176,6 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
   }
   report.summary = summaryOf(report)
   const diagnosis = diagnosisOf(run, plan, good, { results: report.faults, records: faults }, alerts)
-  const drill = debriefOf(run, plan, good, report, diagnosis, faults)
   const timeline = buildTimeline({
     plan,
     run,
@@ -188,6 +187,7 @@ function judgeLoad(records: LongRecords, written: Plan, options: JudgeOptions): 
     nodeSpans: spans,
     leaderless: isLed ? leaderless : null,
   })
+  const drill = debriefOf(run, plan, good, diagnosis, { report, faults, timeline })
   const logged = [[...(records.logs ?? [])], records.closing?.loadStartNs ?? null, { report, timeline }] as const
   if (report.links && !ranElsewhere(header)) {
     const seen = { links: findings.links, spans, logs: logsOfWholeRun(...logged) }

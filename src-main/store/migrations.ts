@@ -294,4 +294,6 @@ CREATE INDEX check_reading_run ON check_reading (run_id, at_ns);`,
   run_id INTEGER PRIMARY KEY REFERENCES run (id) ON DELETE CASCADE,
   body TEXT NOT NULL
 ) STRICT;`,
+  // The recovery of a drill follows from its outages. Without `response`, the figures of a run are computed again.
+  "UPDATE run_entry SET response = NULL WHERE drill != 'null'",
 ]

@@ -2,12 +2,12 @@
  * Drills: the list with one's own attempts, and the moves of the trainee while one is on. Its state comes with the live
  * frames.
  */
-import { computed, ref, shallowRef } from 'vue'
+import { computed, reactive, ref, shallowRef, watch } from 'vue'
 import type { ResponseOf } from '@shared/api/contract'
 import type { DrillSource } from '@shared/api/drills'
 import { withShipped } from '@shared/languages/shipped'
 import type { Debrief, DrillMove, Hypothesis } from '@shared/run/drills/drill'
-import type { DrillBrief } from '@shared/run/drills/live'
+import { type DrillBrief, isUnderWay } from '@shared/run/drills/live'
 import type { DrillCause } from '@shared/vocabulary/diagnosis'
 import type { DrillAction, DrillView } from '@shared/vocabulary/drills'
 import { call, loadable } from './engine'
@@ -100,9 +100,22 @@ export const drills = createStore('drills', () => {
   const move = async (next: DrillMove): Promise<ResponseOf<'drill:move'> | null> =>
     valueOf(await call('drill:move', next))
 
-  /** Resolves with whether the engine has taken the action. */
-  const act = async (action: DrillAction, node: string): Promise<boolean> =>
-    (await move({ kind: 'act', action, node })) !== null
+  /** the actions, with their subjects, that no frame can show yet */
+  const sent = reactive(new Set<string>())
+  const isActing = (action: DrillAction, subject: string): boolean =>
+    sent.has(`${action} ${subject}`) || isUnderWay(live.frame?.drill?.actions ?? [], action, subject)
+
+  /** Resolves with whether the engine has taken the action. A second click does nothing. */
+  async function act(action: DrillAction, subject: string): Promise<boolean> {
+    if (isActing(action, subject)) return false
+    const key = `${action} ${subject}`
+    sent.add(key)
+    const isTaken = (await move({ kind: 'act', action, node: subject })) !== null
+    const release = (): void => void sent.delete(key)
+    if (isTaken) watch(() => live.frame, release, { once: true })
+    else release()
+    return isTaken
+  }
 
   async function record(): Promise<void> {
     const now = hypothesis.value
@@ -129,7 +142,7 @@ export const drills = createStore('drills', () => {
   return {
     ...{ drills, unreadable, isKnown, isLoading, failure, load: () => load({}), attempts, attemptsAt },
     ...{ page, turnTo, chosen, show, start, again, seal, open },
-    ...{ isOn, view, answer, hypothesis, isRecorded, isFinishing, move, act, record, finish },
+    ...{ isOn, view, answer, hypothesis, isRecorded, isFinishing, move, act, isActing, record, finish },
   }
 })
 

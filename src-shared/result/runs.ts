@@ -7,6 +7,7 @@ import { inBoth } from '../languages/shipped'
 import type { Message } from '../languages/text'
 import { translated } from '../languages/translated'
 import { declaredAfterMs } from '../run/drills/drill'
+import { type DrillModel, ServiceHistory } from '../run/drills/outages'
 import { isAction } from '../plan/templates/drill-actions'
 import { hadLoad, type ReportModel } from '../run/report'
 import type { FlagTally, RunFigures, RunSummary } from '../run/run-summary'
@@ -54,18 +55,18 @@ export const systemText = (system = 'faultline'): string =>
   system === 'faultline' ? texts.window.app.systems.faultline : translated(system)
 
 /** Returns the key figures that the list keeps of a report. */
-export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill'>): RunFigures {
+export function figuresOf(model: Pick<ReportModel, 'report'> | DrillModel): RunFigures {
+  const { report } = model
+  const played = 'drill' in model && model.drill ? model : null
+  const drill = played?.drill
   const faults = report.faults.filter(({ id }) => !drill || !isAction(id))
-  const longest = headlineRecovery({ ...report, faults })
   const timeouts = tallyFlags(report)
   return {
     ...(timeouts && { timeouts }),
     availability: report.availability?.requests ?? null,
     p99_ms: report.latency_ms?.p99 ?? null,
     response: responseFiguresOf(report),
-    recovery: longest?.kind ?? (hadLoad(report) ? 'no faults' : 'not measured'),
-    recovery_ms:
-      longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
+    ...(played ? recoveryOfDrill(played) : recoveryOfFaults(report)),
     faults: [...new Set(faults.map(({ fault }) => fault))],
     drill: drill
       ? {
@@ -76,6 +77,24 @@ export function figuresOf({ report, drill }: Pick<ReportModel, 'report' | 'drill
         }
       : null,
   }
+}
+
+type RecoveryFigures = Pick<RunFigures, 'recovery' | 'recovery_ms'>
+
+function recoveryOfFaults(report: ReportModel['report']): RecoveryFigures {
+  const longest = headlineRecovery(report)
+  return {
+    recovery: longest?.kind ?? (hadLoad(report) ? 'no faults' : 'not measured'),
+    recovery_ms:
+      longest?.kind === 'restored' ? longest.ms : longest?.kind === 'not restored' ? longest.atLeastMs : null,
+  }
+}
+
+/** A drill's faults outlast its incident, and actions cut their analysis short. So its outages count instead. */
+function recoveryOfDrill(model: DrillModel): RecoveryFigures {
+  if (model.drill.void?.kind === 'early') return { recovery: 'not measured', recovery_ms: null }
+  const { impact, recoveryMs } = new ServiceHistory(model)
+  return { recovery: !impact ? 'no impact' : impact.isOver ? 'restored' : 'not restored', recovery_ms: recoveryMs }
 }
 
 export type OutcomeKind = Headline | 'DRILL'

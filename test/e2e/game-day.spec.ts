@@ -44,6 +44,12 @@ test('a master leads a team through an incident, and truth and notes reach the t
   await expect(team.getByRole('list', { name: 'Messages' })).toContainText('Follow the slow calls')
 
   await fixTheShop(team)
+  const shed = team.getByRole('button', { name: 'Shed half the load', exact: true })
+  await shed.dblclick()
+  await expect(team.locator('[data-action="shed-load"]')).toHaveAttribute('data-state', 'on')
+  await expect(shed).toBeDisabled()
+  await team.getByRole('button', { name: 'End: Shed half the load' }).click()
+  await expect(shed).toBeEnabled()
   const timeline = master.getByRole('list', { name: 'Timeline' })
   for (const text of ['Fault: crash on cache', 'SEV1', NOTE, UPDATE, 'Fault: latency', 'Action: Restart cache'])
     await expect(timeline).toContainText(text)

@@ -20,10 +20,10 @@ export const ENDING_MS = 3_000
 
 export interface Damage {
   userSeconds: number
-  /** the due time of the first bad answer that counts; null = there was none */
-  firstBadMs: number | null
-  /** in the order in which they were due */
-  harmed: (Harm & { dueMs: number })[]
+  /** the bad answers that count. Both lists are in the order in which their requests were due */
+  bad: Request[]
+  /** without those whose data was lost at an unknown time */
+  harmed: { check: string; sinceMs: number; dueMs: number }[]
   /** users were still affected at the end of the incident */
   isLasting: boolean
 }
@@ -39,15 +39,20 @@ export function damageOf(
   const bad = badOutsideObjective(requests, plan, good, incident)
   // A user notices a double charge however well the others were served in that second.
   const harmed = requests
-    .flatMap((request) => (harm.has(request) ? { ...harm.get(request)!, dueMs: request.dueMs } : []))
+    .flatMap((request) => {
+      const own = harm.get(request)
+      return own && own.sinceMs !== null ? { check: own.check, sinceMs: own.sinceMs, dueMs: request.dueMs } : []
+    })
     .sort((a, b) => a.dueMs - b.dueMs)
+  // An incident can also destroy what was stored before it.
+  const lost = [...harm].filter(([{ dueMs }, { sinceMs }]) => sinceMs === null && dueMs < incident.toMs)
   const ending = { fromMs: Math.max(incident.fromMs, incident.toMs - ENDING_MS), toMs: incident.toMs }
   const lastHarmed = harmed.filter(({ sinceMs }) => sinceMs >= ending.fromMs)
   const lastBad = requestsIn(bad, ending).length + lastHarmed.length + turnedAway(run, plan, ending)
   const tolerated = (1 - objectiveOf(plan)) * requestsIn(requests, ending).length
   return {
-    userSeconds: Math.round(bad.length + harmed.length + turnedAway(run, plan, incident)),
-    firstBadMs: bad.length === 0 ? null : bad.reduce((first, { dueMs }) => Math.min(first, dueMs), Infinity),
+    userSeconds: Math.round(bad.length + harmed.length + lost.length + turnedAway(run, plan, incident)),
+    bad: bad.toSorted((a, b) => a.dueMs - b.dueMs),
     harmed,
     isLasting: lastBad > tolerated && lastBad >= BAD_REQUESTS_MIN,
   }

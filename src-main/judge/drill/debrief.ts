@@ -4,20 +4,20 @@
  */
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
-import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { drillSectionOf } from '@shared/plan/templates/drill'
 import { isAction, isAdded } from '@shared/plan/templates/drill-actions'
 import { WARM_UP_MS_MIN } from '@shared/plan/time/until-steady'
 import { type Debrief, type DrillEntry, entriesOf, type Signal, UNCERTAIN_POINTS_MAX } from '@shared/run/drills/drill'
 import type { ScoredDiagnosis, TruthRow } from '@shared/run/figures/diagnosis'
-import type { FaultRecord, Report } from '@shared/run/report'
+import type { Report, ReportModel } from '@shared/run/report'
 import { disturbancesOf } from '../fidelity'
 import { newLeaders } from '../leadership'
 import type { Good } from '../requests'
 import type { TimedRun } from '../timed-run'
 import { type Damage, damageOf, ENDING_MS } from './damage'
 import { disturbedBy } from './disturbance'
+import { isNoticed, withFelt } from './felt'
 import { harmOf, patienceMsOf } from './harm'
 import { isCalm, scoreOf, pointsOf } from './score'
 import { answersOf, trueCauseOf } from './truth'
@@ -29,10 +29,10 @@ export function debriefOf(
   run: TimedRun,
   plan: Plan,
   good: Good,
-  report: Report,
   diagnosis: ScoredDiagnosis,
-  faults: readonly FaultRecord[],
+  model: Pick<ReportModel, 'report' | 'faults' | 'timeline'>,
 ): Debrief | null {
+  const { report, faults } = model
   const all = run.events.flatMap((event): Timed[] =>
     event.kind === 'drill' ? [{ ...event.entry, atMs: Math.max(0, event.atMs) }] : [],
   )
@@ -53,17 +53,19 @@ export function debriefOf(
   const incident = { fromMs: onsetMs ?? run.phases.faults.fromMs, toMs: over?.atMs ?? run.horizonMs }
   const isEarly = incident.toMs <= incident.fromMs
   // If users notice nothing while nobody acts, any damage is the trainee's.
-  const isHarmless = reference !== null && !isNoticed({ userSeconds: reference.unattended }, plan)
+  const isHarmless = reference !== null && !isNoticed(reference.unattended, plan)
   const isDamaging = reference !== null && !isCalm(reference, plan)
   const showsByMs = incident.fromMs + (reference?.visibleMs ?? 0) + patienceMsOf(plan) + ENDING_MS
+  const actionsMs = entriesOf(entries, 'action').map(({ atMs }) => atMs)
 
   const scored = (damage: Damage, truth: readonly TruthRow[]) => {
     const isTooSoon = isDamaging && damage.userSeconds === 0 && incident.toMs < showsByMs
     const isUnfinished = (over?.why ?? 'trainee') === 'trainee' && (damage.isLasting || isTooSoon)
+    const felt = isHarmless ? truth : withFelt(truth, { damage, actionsMs, plan, model })
     const known = {
       onsetMs,
       ...(isGameDay && { isGameDay }),
-      truth: (isHarmless ? truth : withFelt(truth, damage, entries, plan)).map((one) => trueCauseOf(one, faults, plan)),
+      truth: felt.map((one) => trueCauseOf(one, faults, plan)),
       ...(!isEarly && { answers: answersOf(plan) }),
       signals: signalsOf(run, damage, report.alerts ?? [], diagnosis, incident),
       entries,
@@ -80,7 +82,7 @@ export function debriefOf(
     const undisturbed = new Map([...harm].filter(([request]) => !isDisturbed(request)))
     const least = damageOf(run, plan, (request) => good(request) || isDisturbed(request), undisturbed, incident)
     const most = { ...measured, userSeconds: measured.userSeconds + report.fidelity!.not_sent }
-    const isExplained = least.userSeconds < measured.userSeconds && !isNoticed(least, plan)
+    const isExplained = least.userSeconds < measured.userSeconds && !isNoticed(least.userSeconds, plan)
     const unfelt = hidden.map((fault) => ({ ...fault, isFelt: false }))
     const bounds = [scored(least, isExplained ? unfelt : hidden), result, scored(most, hidden)]
     const totals = bounds.map(({ parts }) => pointsOf(parts))
@@ -107,33 +109,10 @@ export function debriefOf(
   }
 }
 
-/** Users notice more damage than an outage of this length. */
-const FELT_S = 1
-/** An action such as a restart may itself harm the requests of this time before and after it. */
-const NEAR_ACTION_MS = 3_000
-
-const isNoticed = ({ userSeconds }: Pick<Damage, 'userSeconds'>, plan: Plan): boolean =>
-  userSeconds > totalRatePerS(plan) * FELT_S
-
-/**
- * The analysis of a fault sees no harm to data, and an action can follow a fault so soon that the effect of the fault
- * alone isn't known. Then those faults count that were active when the damage began.
- */
-function withFelt(truth: readonly TruthRow[], damage: Damage, entries: Timed[], plan: Plan): TruthRow[] {
-  const actions = entriesOf(entries, 'action')
-  const isUnexplained = isNoticed(damage, plan) && !truth.some(({ isFelt }) => isFelt)
-  const harm = damage.harmed.find(({ dueMs }) => actions.every(({ atMs }) => Math.abs(atMs - dueMs) > NEAR_ACTION_MS))
-  const beginningsMs = [isUnexplained ? damage.firstBadMs : null, harm?.dueMs ?? null].filter((ms) => ms !== null)
-  return truth.map((fault) => ({
-    ...fault,
-    isFelt: fault.isFelt || beginningsMs.some((ms) => fault.fromMs <= ms + FELT_S * 1_000 && fault.toMs >= ms),
-  }))
-}
-
 /** Returns what could be noticed during the incident, the first of each kind, oldest first. */
 function signalsOf(
   run: TimedRun,
-  { firstBadMs, harmed }: Damage,
+  { bad, harmed }: Damage,
   alerts: NonNullable<Report['alerts']>,
   diagnosis: ScoredDiagnosis,
   incident: { fromMs: number; toMs: number },
@@ -141,7 +120,7 @@ function signalsOf(
   const isWithin = (atMs: number): boolean => atMs >= incident.fromMs && atMs < incident.toMs
   const leaders = new Set(newLeaders(run.events))
   const signals: Signal[] = [
-    ...(firstBadMs === null ? [] : [{ atMs: firstBadMs, kind: 'requests', text: '' } as const]),
+    ...bad.slice(0, 1).map(({ dueMs }): Signal => ({ atMs: dueMs, kind: 'requests', text: '' })),
     ...harmed.map(({ dueMs, check }): Signal => ({ atMs: dueMs, kind: 'harm', text: check })),
     ...alerts.map(({ fired_ms, severity, slo }): Signal => ({ atMs: fired_ms, kind: severity, text: slo })),
     ...run.events.flatMap((event): Signal[] => {

@@ -10,8 +10,8 @@ import type { TimedRun } from '../timed-run'
 export interface Harm {
   /** name of the check */
   check: string
-  /** when the request was due; for work that is missing, when its time was up */
-  sinceMs: number
+  /** when the request was due; for work that is missing, when its time was up; null = its data was lost at some later time */
+  sinceMs: number | null
 }
 
 /** Returns the harm of each such request. Work that still had time at `untilMs` is not missing. */
@@ -30,7 +30,7 @@ export function harmOf(
       const answered = run.requests.filter((request) => request.op === check.each && good(request))
       const harmed = check.kind === 'one-call' ? byCalls(check, run, answered) : byReadings(check, run, answered)
       return harmed
-        .filter(({ sinceMs }) => sinceMs <= untilMs)
+        .filter(({ sinceMs }) => sinceMs === null || sinceMs <= untilMs)
         .map(({ request, sinceMs }) => [request, { check: check.name, sinceMs }] as const)
     }),
   )
@@ -45,15 +45,16 @@ const writtenChecks = ({ workload }: Plan): PlanCheck[] =>
 
 interface Harmed {
   request: Request
-  sinceMs: number
+  sinceMs: Harm['sinceMs']
 }
 
 function byReadings(check: PlanCheck, { readings }: TimedRun, answered: readonly Request[]): Harmed[] {
   const byTimes = new Map(answered.map((request) => [`${request.sentMs} ${request.settledMs}`, request]))
-  return readings.flatMap((reading) => {
+  return readings.flatMap((reading): Harmed | [] => {
     if (reading.name !== check.name || reading.found !== 'fails') return []
     const request = byTimes.get(`${reading.request!.startNs / 1e6} ${reading.request!.settledNs / 1e6}`)
     if (!request) return []
+    if (reading.isRepeated) return isViolation(reading, check) ? { request, sinceMs: null } : []
     if (check.kind === 'one-row' || reading.isDoubled) return { request, sinceMs: request.dueMs }
     return isViolation(reading, check) ? { request, sinceMs: request.settledMs + check.withinMs } : []
   })

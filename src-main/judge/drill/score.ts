@@ -5,6 +5,7 @@
  */
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
+import { isAdded } from '@shared/plan/templates/drill-actions'
 import {
   type RightDiagnosis,
   type Debrief,
@@ -12,6 +13,7 @@ import {
   entriesOf,
   HINT_POINTS,
   firstSignMs,
+  incidentFromMs,
   meantCause,
   type PartScore,
 } from '@shared/run/drills/drill'
@@ -50,21 +52,22 @@ export function pointsOf(parts: readonly PartScore[]): number {
 }
 
 /**
- * Without an incident, not declaring one is right. An alarm before the first fault is a false one, whatever comes
- * later.
+ * Without an incident, not declaring one is right. An alarm before the incident is a false one, whatever comes later.
  */
-function declarePoints({ entries, signals, onsetMs }: Known, isFelt: boolean): number {
-  const declared = entriesOf(entries, 'declared')[0]
+function declarePoints(drill: Known, isFelt: boolean): number {
+  const declared = entriesOf(drill.entries, 'declared')[0]
   if (!isFelt) return declared ? 0 : OF.declare
-  if (!declared || (onsetMs !== null && declared.atMs < onsetMs)) return 0
-  const visibleMs = firstSignMs({ entries, signals }) ?? onsetMs ?? 0
-  const left = 1 - (declared.atMs - visibleMs - PROMPT_MS) / (LATE_MS - PROMPT_MS)
+  const fromMs = incidentFromMs(drill)
+  if (!declared || declared.atMs < fromMs) return 0
+  const left = 1 - (declared.atMs - (firstSignMs(drill) ?? fromMs) - PROMPT_MS) / (LATE_MS - PROMPT_MS)
   return Math.round(OF.declare * Math.min(1, Math.max(0, left)))
 }
 
 /**
  * A third each for the kind of the problem, its place and its cause. With several faults, each counts equally, and one
- * of the author's answers counts for all of them. If users felt nothing, "nothing is wrong" is right too.
+ * of the author's answers counts for all planned ones. If users felt nothing, "nothing is wrong" is right too.
+ *
+ * The named causes earn at most their average. So a right and a wrong one earn what a guess between them would.
  */
 function diagnosisPoints(
   { entries, truth, answers = [] }: Known,
@@ -75,16 +78,22 @@ function diagnosisPoints(
   const suspected = entriesOf(entries, 'hypothesis').at(-1)?.hypothesis.causes
   if (suspected === undefined) return 0
   if (suspected.length === 0) return isFelt ? 0 : OF.diagnosis
-  const shareOf = (causeFor: (said: DrillCause) => DrillCause | null, nodes: readonly string[]): number =>
-    Math.max(...suspected.map((said) => rightShare(said, causeFor(said.cause), nodes, plan)))
-  const shares = truth
-    .filter((fault) => fault.isFelt || !isFelt)
-    .map((fault) => shareOf((said) => meantCause(said, fault, incidents), fault.nodes))
-  const ofFaults = shares.reduce((sum, share) => sum + share, 0) / Math.max(1, shares.length)
-  return Math.round(
-    OF.diagnosis * Math.max(ofFaults, ...answers.map(({ cause, nodes }) => shareOf(() => cause, nodes))),
-  )
+  const forFault = (said: RightDiagnosis, fault: Known['truth'][number]): number =>
+    rightShare(said, meantCause(said.cause, fault, incidents), fault.nodes, plan)
+  const forAnswers = (said: RightDiagnosis): number =>
+    Math.max(0, ...answers.map(({ cause, nodes }) => rightShare(said, cause, nodes, plan)))
+  const foundOf = (fault: Known['truth'][number]): number => Math.max(...suspected.map((said) => forFault(said, fault)))
+
+  const wanted = truth.filter((fault) => fault.isFelt || !isFelt)
+  const [added, planned] = [wanted.filter(({ id }) => isAdded(id)), wanted.filter(({ id }) => !isAdded(id))]
+  const ofPlanned = Math.max(average(planned.map(foundOf)), ...suspected.map(forAnswers))
+  const found = wanted.length === 0 ? ofPlanned : average([...planned.map(() => ofPlanned), ...added.map(foundOf)])
+  const right = average(suspected.map((said) => Math.max(forAnswers(said), ...truth.map((one) => forFault(said, one)))))
+  return Math.round(OF.diagnosis * Math.min(found, right))
 }
+
+const average = (shares: readonly number[]): number =>
+  shares.reduce((sum, share) => sum + share, 0) / Math.max(1, shares.length)
 
 function rightShare(said: RightDiagnosis, cause: DrillCause | null, nodes: readonly string[], plan: Plan): number {
   if (cause === null) return 0

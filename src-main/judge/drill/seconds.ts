@@ -10,7 +10,7 @@ import { harmOf } from './harm'
 
 const SECOND_MS = 1_000
 
-/** One of the seconds begins with the first fault, as for the damage. A harmed request is bad from when that began. */
+/** One of the seconds begins with the first fault, as for the damage. A harmed request is bad from when that began, if that is known. */
 export function drillSecondsOf(
   run: TimedRun,
   plan: Plan,
@@ -22,7 +22,7 @@ export function drillSecondsOf(
   const all = run.requests.map((request) => ({
     op: request.op,
     dueMs: harm.get(request)?.sinceMs ?? request.dueMs,
-    isGood: good(request) && !harm.has(request),
+    isGood: good(request) && (harm.get(request)?.sinceMs ?? null) === null,
   }))
   const interval = { fromMs: (onsetMs ?? run.phases.faults.fromMs) % SECOND_MS, toMs: run.horizonMs }
   const requests = [...Map.groupBy(all, ({ op }) => op)].map(([name, own]) => {

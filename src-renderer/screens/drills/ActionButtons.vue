@@ -25,7 +25,11 @@ const buttons = computed(() => {
     const subjects = isInTab(action) ? null : subjectsOf(action, nodes, drill.value?.controls ?? NO_CONTROLS)
     return {
       action,
-      items: subjects?.map((subject) => ({ text: subject, run: () => void drills.act(action, subject) })),
+      items: subjects?.map((subject) => ({
+        text: subject,
+        isDisabled: drills.isActing(action, subject),
+        run: () => void drills.act(action, subject),
+      })),
     }
   })
 })
@@ -64,6 +68,7 @@ const actionLabel = (action: DrillAction, node: string): string =>
           type="button"
           class="action"
           :disabled="isOff"
+          :aria-disabled="drills.isActing(action, '')"
           :title="helpOfAction(action, drill?.brief)"
           @click="press(action)"
         >
@@ -106,6 +111,13 @@ h2 {
   height: 26px;
   padding: 0 8px;
   font-size: var(--text-small);
+}
+
+/* Unlike a disabled button, it keeps the keyboard’s focus. */
+.actions [aria-disabled='true'] {
+  border-color: var(--accent);
+  color: var(--accent);
+  cursor: default;
 }
 
 .performed {

@@ -15,6 +15,9 @@ const changes = computed(() =>
   props.controls.changes.toReversed().map((change) => ({ ...change, ...changeWords(change, props.nowMs) })),
 )
 
+/** A rollback adds a row, so the second click of a double click would hit another change. */
+const isRollingBack = computed(() => props.controls.changes.some(({ id }) => drills.isActing('rollback', id)))
+
 /** by setting: the values that have not been deployed yet */
 const typed = reactive(new Map<string, string>())
 
@@ -51,7 +54,7 @@ async function set(name: string): Promise<void> {
             type="button"
             class="action one-line"
             :aria-label="grammar.labelled(drillWords.actions.rollback, `${place}, ${when}`)"
-            :disabled="drills.isFinishing"
+            :disabled="drills.isFinishing || isRollingBack"
             @click="drills.act('rollback', id)"
           >
             {{ drillWords.actions.rollback }}

@@ -38,6 +38,7 @@ function menuOf(at: MapPlace): MenuItem[] {
   if (!live.frame?.nodes.some(({ id }) => id === at.node)) return [] // a service with several replicas
   return actionsOn('node', live.frame.capabilities).map((action) => ({
     text: drillWords.actions[action],
+    isDisabled: drills.isActing(action, at.node),
     run: () => void drills.act(action, at.node),
   }))
 }

@@ -1,17 +1,19 @@
-<!-- What the trainee believes: up to two causes, where they are, and a sentence. -->
+<!-- What the trainee believes: the causes, where they are, and a sentence. -->
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { LiveFrame } from '@shared/run/live'
 import { words } from '@shared/languages'
 import { linkNames } from '@shared/plan/topology/services'
 import { linkTitle } from '@shared/result/charts/link-charts'
-import { causesFor } from '@shared/run/drills/drill'
+import { CAUSES_MAX, causesFor } from '@shared/run/drills/drill'
 import { t } from '../../i18n'
 import { type TraineeInput, drills } from '../../stores/drills'
 
 const props = defineProps<{ frame: LiveFrame | null }>()
 
 const causes = computed(() => causesFor(props.frame?.capabilities ?? []))
+/** Only a game master can bring about more than two causes. */
+const most = computed(() => (props.frame?.drill?.team ? CAUSES_MAX : 2))
 /** Services have too many places for a button each, so lists offer them. */
 const lists = computed(() => {
   const services = props.frame?.services ?? []
@@ -39,7 +41,7 @@ function toggle(answer: TraineeInput['causes'][number], node: string): void {
 function choose(index: number): void {
   const { causes: chosen } = drills.answer
   if (index === 0 && chosen[0]!.cause === 'nothing') chosen.splice(1)
-  if (index === 1 && chosen[1]!.cause === '') chosen.splice(1)
+  if (index > 0 && chosen[index]!.cause === '') chosen.splice(index, 1)
 }
 </script>
 
@@ -80,7 +82,7 @@ function choose(index: number): void {
           {{ linkTitle(node) }}
         </button>
         <button
-          v-if="i === 0 && drills.answer.causes.length === 1 && !['', 'nothing'].includes(one.cause)"
+          v-if="i === drills.answer.causes.length - 1 && i + 1 < most && !['', 'nothing'].includes(one.cause)"
           type="button"
           class="link to-end"
           @click="drills.answer.causes.push({ cause: '', nodes: [] })"
@@ -89,6 +91,7 @@ function choose(index: number): void {
         </button>
       </div>
     </template>
+    <p v-if="drills.answer.causes.length > 1" class="soft small">{{ t.drills.hypothesis.hedging }}</p>
     <div class="flexible gap-1">
       <input
         v-model="drills.answer.text"

@@ -44,6 +44,15 @@ export const debriefs = {
   happened: 'What happened',
   remedy: 'By the book',
   lesson: 'Remember',
+  /** if the game master has added faults */
+  added: {
+    planned: 'Planned scenario',
+    title: 'Added by the game master',
+    felt: (fault: string, at: string) => `${fault}, from ${at}.`,
+    unfelt: (fault: string, at: string) => `${fault}, from ${at}. No damage was traced to it.`,
+    remedy: 'Declare an incident: what the game master added affected users.',
+    plannedRemedy: (remedy: string) => `For the planned scenario: ${remedy}`,
+  },
   damage: {
     title: 'Damage',
     who: 'Who acted',
@@ -171,6 +180,7 @@ export const debriefs = {
     takesOneOf: (action: string, choices: string[]) =>
       choices.length === 0 ? `There is nothing here for “${action}”.` : `“${action}” needs ${listed(choices, 'or')}.`,
     notInEffect: (id: string) => `No action “${id}” is in effect.`,
+    underWay: (action: string) => `“${action}” is already running or in effect, so it was not repeated.`,
     waitForMaster: 'The game day has not begun. Until then, you can only look.',
     startFirst: 'Start the incident first.',
     tooMuchSaid: (most: number) => `A drill has room for ${most} of these.`,

@@ -105,7 +105,7 @@ export const postmortems = {
     declaredBefore: 'The team declared an incident before the first sign.',
     declaredAfter: (time: string) => `The team declared an incident ${time} after the first sign.`,
     severity: (severity: number) => `Its highest severity was SEV${severity}.`,
-    recovered: 'The service had recovered when the drill ended.',
+    recovered: (time: string) => `The service recovered ${time} after the first sign.`,
     notRecovered: 'No lasting recovery was seen before the drill ended.',
     fault: (fault: string, at: string) => `${fault}, from ${at}`,
     noFault: 'No fault was injected.',
@@ -133,6 +133,8 @@ export const postmortems = {
     },
     unprompted: (at: string, time: string) =>
       `At ${at}, requests met the objective again. The team had taken no action in the ${time} before.`,
+    recoveredAt: (at: string) => `At ${at}, requests met the objective again.`,
+    uncredited: 'So the records don’t show that an action of the team helped.',
     together: 'These actions came too close together to tell them apart.',
     lasting: (actions: string[]) => `${listed(actions)} ${actions.length === 1 ? 'was' : 'were'} still in effect.`,
     begun: (faults: string[]) => `Around that time, ${faultsNamed(faults)} began: ${faults.join('; ')}.`,

@@ -34,6 +34,14 @@ export const debriefs: typeof en.debriefs = {
   happened: '发生了什么',
   remedy: '标准做法',
   lesson: '经验',
+  added: {
+    planned: '预设场景',
+    title: '主持人追加',
+    felt: (fault, at) => `${fault}，始于 ${at}。`,
+    unfelt: (fault, at) => `${fault}，始于 ${at}。未发现由它造成的损失。`,
+    remedy: '应当通报故障：主持人追加的故障影响了用户。',
+    plannedRemedy: (remedy) => `针对预设场景：${remedy}`,
+  },
   damage: {
     title: '业务损失',
     who: '处理方式',
@@ -156,6 +164,7 @@ export const debriefs: typeof en.debriefs = {
         ? `这里没有可供“${action}”操作的对象。`
         : `“${action}”需要指定其中之一：${choices.join('、')}。`,
     notInEffect: (id) => `没有正在生效的操作“${id}”。`,
+    underWay: (action) => `“${action}”正在执行或已经生效，没有重复执行。`,
     waitForMaster: '团队演练还没开始，现在只能查看。',
     startFirst: '请先开始故障。',
     tooMuchSaid: (most) => `一场演练最多容纳 ${most} 条。`,

@@ -1,6 +1,7 @@
 /** Drafts the texts of a postmortem. A draft says only what was seen, and names no cause for a recovery. */
-import { grammar, texts } from '../../languages'
+import { drillWords, grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
+import { isAdded } from '../../plan/templates/drill-actions'
 import { type ActionObservation, observationsOf, type Aftereffect, WATCHED_MS } from '../../run/drills/aftereffects'
 import { type Debrief, entriesOf } from '../../run/drills/drill'
 import { type ServiceHistory, totalOf } from '../../run/drills/outages'
@@ -34,7 +35,7 @@ export function draftOf(drill: Debrief, history: ServiceHistory): Record<Written
 const items = (lines: readonly string[]): string => lines.map((line) => `- ${line}`).join('\n')
 
 function summary(drill: Debrief, history: ServiceHistory): string {
-  const { impact, outages } = history
+  const { impact, outages, recoveryMs } = history
   const declaredMs = entriesOf(drill.entries, 'declared')[0]?.atMs
   const severity = worstSeverity(drill)
   const rated = severity === null ? [] : [say.severity(severity)]
@@ -57,7 +58,7 @@ function summary(drill: Debrief, history: ServiceHistory): string {
         ? say.declaredBefore
         : say.declaredAfter(roughly(declaredMs - impact.fromMs)),
     ...rated,
-    impact.isOver ? say.recovered : say.notRecovered,
+    recoveryMs === null ? say.notRecovered : say.recovered(roughly(recoveryMs)),
   ])
 }
 
@@ -65,12 +66,21 @@ function summary(drill: Debrief, history: ServiceHistory): string {
 export const violationTexts = ({ violations }: ServiceHistory): string[] =>
   violations.map(({ check, count }) => say.violated(check, count))
 
+/** The author's text knows nothing of the faults that a game master has added, so it then comes after them. */
 function causes({ cause }: Debrief, { faults }: ServiceHistory): string {
-  const injected = faults.map((fault) => say.fault(faultText(fault), moment(tenths(fault.fromMs))))
-  return [cause === null ? '' : translated(cause), items(injected)].filter(Boolean).join('\n\n') || say.noFault
+  const injected = faults
+    .toSorted((a, b) => Number(b.isFelt) - Number(a.isFelt))
+    .map((fault) =>
+      (fault.isFelt ? say.fault : drillWords.added.unfelt)(faultText(fault), moment(tenths(fault.fromMs))),
+    )
+  const written = cause === null ? '' : translated(cause)
+  const parts = faults.some(({ id }) => isAdded(id))
+    ? [items(injected), written && grammar.labelled(drillWords.added.planned, written)]
+    : [written, items(injected)]
+  return parts.filter(Boolean).join('\n\n') || say.noFault
 }
 
-function observationText({ actions, seen, lasting, begun, ended }: ActionObservation): string {
+function observationText({ actions, seen, isCoincident, lasting, begun, ended }: ActionObservation): string {
   const quoted = (some: ActionObservation['actions']): string[] => some.map((one) => say.action(actionName(one)))
   const isChange = !['same', 'healthy', 'unseen'].includes(seen.kind)
   const besides = [
@@ -79,8 +89,9 @@ function observationText({ actions, seen, lasting, begun, ended }: ActionObserva
     ...(begun.length > 0 ? [say.begun(begun.map(faultText))] : []),
     ...(ended.length > 0 ? [say.ended(ended.map(faultText))] : []),
   ]
-  if (actions.length === 0)
-    return grammar.sentences([say.unprompted(moment(tenths(seen.atMs)), duration(WATCHED_MS)), ...besides])
+  const at = moment(tenths(seen.atMs))
+  if (isCoincident) return grammar.sentences([say.recoveredAt(at), ...besides, say.uncredited])
+  if (actions.length === 0) return grammar.sentences([say.unprompted(at, duration(WATCHED_MS)), ...besides])
   const named = grammar.and(actions.map((one) => say.actionAt(actionName(one), moment(tenths(one.atMs)))))
   const subject = actions.length === 1 ? named : say.lastOf(named)
   const after = roughly(seen.atMs - actions.at(-1)!.atMs)

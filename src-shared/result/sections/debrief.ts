@@ -3,6 +3,7 @@ import { drillWords as say, grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { isAdded } from '../../plan/templates/drill-actions'
 import type { Debrief, DrillEntry } from '../../run/drills/drill'
+import { type DrillModel, isDrill, ServiceHistory } from '../../run/drills/outages'
 import type { ReportModel } from '../../run/report'
 import {
   type Cell,
@@ -15,6 +16,7 @@ import {
   table,
   type RichText,
 } from '../document'
+import { faultName, roughly } from '../postmortem/words'
 import { scoreTone } from '../runs'
 import { entryText } from '../words/drill-words'
 import { moment } from '../words/numbers'
@@ -23,9 +25,10 @@ import { evidenceText } from './causes'
 const causeText = (cause: Debrief['truth'][number]['cause']): string =>
   cause === null ? say.unknownCause : words.diagnosis.causes[cause]
 
-export function debrief({ drill }: ReportModel): Section | null {
-  if (!drill) return null
-  const { total, why, parts, cause, remedy, lesson, disturbance } = drill
+export function debrief(model: ReportModel): Section | null {
+  if (!isDrill(model)) return null
+  const { drill } = model
+  const { total, why, parts, disturbance } = drill
   const felt = drill.truth.filter(({ isFelt }) => isFelt)
   // An author's answer names the problem, and the faults may only have triggered it.
   const answer = drill.answers?.[0]
@@ -41,13 +44,7 @@ export function debrief({ drill }: ReportModel): Section | null {
           ? say.notYetFelt
           : say.calm
       : grammar.sentences(told)
-  const known = (
-    [
-      [say.happened, cause],
-      [say.remedy, remedy],
-      [say.lesson, lesson],
-    ] as const
-  ).flatMap(([name, value]) => (value === null ? [] : [[name, translated(value)] as const]))
+  const known = drill.void?.kind === 'early' ? [] : [...explanation(drill), ...recovery(model)]
   const figures = parts.map(({ part, earned, of }): Figure => ({
     name: say.parts[part],
     quantity: 'count',
@@ -93,6 +90,34 @@ export function debrief({ drill }: ReportModel): Section | null {
       note(say.disturbed(words.outcome.asSentences([translated(disturbance.reason)]), disturbance.points)),
     known.length > 0 && facts(known),
   ])
+}
+
+type Fact = readonly [name: string, text: string]
+
+/** The author's texts are about the planned faults. If users felt only added ones, the author's advice is wrong. */
+function explanation({ truth, cause, remedy, lesson }: Debrief): Fact[] {
+  const written = (name: string, text: string | null): Fact[] => (text === null ? [] : [[name, translated(text)]])
+  const added = truth.filter(({ id }) => isAdded(id))
+  const advice = [...written(say.remedy, remedy), ...written(say.lesson, lesson)]
+  if (added.length === 0) return [...written(say.happened, cause), ...advice]
+  const named = added.map((fault) =>
+    (fault.isFelt ? say.added.felt : say.added.unfelt)(faultName(fault), moment(fault.fromMs)),
+  )
+  const happened: Fact[] = [...written(say.added.planned, cause), [say.added.title, grammar.sentences(named)]]
+  if (!added.some(({ isFelt }) => isFelt)) return [...happened, ...advice]
+  const isPlannedFelt = truth.some(({ id, isFelt }) => isFelt && !isAdded(id))
+  const planned = isPlannedFelt && remedy !== null ? [say.added.plannedRemedy(translated(remedy))] : []
+  return [
+    ...happened,
+    [say.remedy, grammar.sentences([say.added.remedy, ...planned])],
+    ...(isPlannedFelt ? written(say.lesson, lesson) : []),
+  ]
+}
+
+function recovery(model: DrillModel): Fact[] {
+  const { impact, recoveryMs } = new ServiceHistory(model)
+  const { gameDays } = texts.postmortems
+  return impact ? [[gameDays.recovery, recoveryMs === null ? gameDays.notRecovered : roughly(recoveryMs)]] : []
 }
 
 export function damage({ drill, report }: ReportModel): Section | null {

@@ -31,7 +31,7 @@ const say = words.faults
 
 export function faults(model: ReportModel): Section | null {
   const { report } = model
-  if (report.faults.length === 0) return null
+  if (report.faults.length === 0 || model.drill) return null // the debrief has the recovery of a drill
   const longest = keyFigures(report)[2]!
   return section(
     'faults',

@@ -27,9 +27,11 @@ export type Aftereffect =
   | { kind: 'healthy' | 'unseen'; atMs: number }
 
 export interface ActionObservation {
-  /** none = the service recovered without a recent action */
+  /** none = a recovery for which no action gets the credit */
   actions: Action[]
   seen: Aftereffect
+  /** this recovery followed an action, but also the end of a fault that users felt */
+  isCoincident: boolean
   /** what else could explain it: earlier actions that were still in effect, and faults that began or ended */
   lasting: Action[]
   begun: TrueFault[]
@@ -44,21 +46,29 @@ export function observationsOf(drill: Debrief, history: ServiceHistory): ActionO
     const next = groups[i + 1]
     const untilMs = Math.min(actions.at(-1)!.atMs + WATCHED_MS, next?.actions[0]!.atMs ?? drill.overMs)
     const isRecovered = outage?.isOver && outage.toMs <= untilMs && next?.outage !== outage
-    const seen: Aftereffect = isRecovered
-      ? { kind: 'recovered', atMs: outage.toMs }
-      : seenAfter(actions, outage, untilMs, history)
-    return { actions, seen }
+    const rivals = rivalsOf(actions, outage, history).filter(
+      (ms) => ms <= (isRecovered ? outage.toMs + EARLY_MS : untilMs),
+    )
+    const aloneUntilMs = Math.max(actions.at(-1)!.atMs, Math.min(untilMs, ...rivals))
+    const seen: Aftereffect =
+      isRecovered && rivals.length === 0
+        ? { kind: 'recovered', atMs: outage.toMs }
+        : seenAfter(actions, outage, aloneUntilMs, history)
+    return { actions, seen, coincident: isRecovered && rivals.length > 0 ? outage : null }
   })
   const moves = [...taken, ...entriesOf(drill.entries, 'action-ended')]
-  const unprompted = history.outages
-    .filter(
-      ({ isOver, toMs }) => isOver && !followed.some(({ seen }) => seen.kind === 'recovered' && seen.atMs === toMs),
-    )
-    .filter(({ toMs }) => !moves.some(({ atMs }) => atMs <= toMs + EARLY_MS && toMs - atMs <= WATCHED_MS))
-    .map(({ toMs }) => ({ actions: [], seen: { kind: 'recovered', atMs: toMs } as const }))
-  return [...followed, ...unprompted]
+  const uncredited = history.outages.flatMap((outage) => {
+    const { isOver, toMs } = outage
+    const isCoincident = followed.some(({ coincident }) => coincident === outage)
+    const isFollowed =
+      followed.some(({ seen }) => seen.kind === 'recovered' && seen.atMs === toMs) ||
+      moves.some(({ atMs }) => atMs <= toMs + EARLY_MS && toMs - atMs <= WATCHED_MS)
+    const seen = { kind: 'recovered', atMs: toMs } as const
+    return isCoincident || (isOver && !isFollowed) ? { actions: [], seen, isCoincident } : []
+  })
+  return [...followed.map(({ actions, seen }) => ({ actions, seen, isCoincident: false })), ...uncredited]
     .toSorted((a, b) => a.seen.atMs - b.seen.atMs)
-    .map(({ actions, seen }): ActionObservation => {
+    .map(({ actions, seen, isCoincident }): ActionObservation => {
       const fromMs = actions[0]?.atMs ?? seen.atMs - WATCHED_MS
       const isMeanwhile = (ms: number): boolean => ms >= fromMs - SETTLED_MS && ms <= seen.atMs + EARLY_MS
       // A recovery can follow the end of a fault as late as it can follow an action.
@@ -67,6 +77,7 @@ export function observationsOf(drill: Debrief, history: ServiceHistory): ActionO
       return {
         actions,
         seen,
+        isCoincident,
         lasting: taken.filter((one) => one.atMs < fromMs && isInEffect(one, seen.atMs, drill)),
         begun: history.faults.filter((fault) => isMeanwhile(fault.fromMs) && !wasThereFirst(fault, actions, history)),
         ended: history.faults.filter(
@@ -74,6 +85,22 @@ export function observationsOf(drill: Debrief, history: ServiceHistory): ActionO
         ),
       }
     })
+}
+
+/**
+ * Returns when felt faults changed without these actions: their ends during an outage, and else their beginnings. What
+ * follows may be their doing. An end can take as long to show as the beginning took, for example in a check of the data.
+ */
+function rivalsOf(actions: readonly Action[], outage: Outage | undefined, { faults }: ServiceHistory): number[] {
+  const firstMs = actions[0]!.atMs
+  const felt = faults.filter(({ isFelt }) => isFelt)
+  if (!outage) return felt.map(({ fromMs }) => fromMs).filter((ms) => ms >= firstMs - EARLY_MS)
+  return felt
+    .filter(({ endedBy }) => !actions.some(({ id }) => id === endedBy))
+    .filter(
+      ({ fromMs, toMs }) => toMs + Math.min(WATCHED_MS, Math.max(0, outage.fromMs - fromMs)) >= firstMs - SETTLED_MS,
+    )
+    .map(({ toMs }) => toMs)
 }
 
 const outageAt = (atMs: number, outages: readonly Outage[]): Outage | undefined =>
@@ -105,8 +132,9 @@ function seenAfter(
 ): Aftereffect {
   const [firstMs, lastMs] = [actions[0]!.atMs, actions.at(-1)!.atMs]
   if (!outage) {
-    const next = history.outages.find(({ fromMs }) => fromMs > firstMs - EARLY_MS && fromMs <= untilMs)
-    return next ? { kind: 'broke', atMs: Math.max(firstMs, next.fromMs) } : { kind: 'healthy', atMs: untilMs }
+    const next = history.outages.find(({ fromMs }) => fromMs > firstMs - EARLY_MS && fromMs < untilMs - EARLY_MS)
+    if (next) return { kind: 'broke', atMs: Math.max(firstMs, next.fromMs) }
+    return { kind: untilMs - lastMs > EARLY_MS ? 'healthy' : 'unseen', atMs: untilMs }
   }
   const endMs = Math.min(untilMs, outage.isOver ? outage.toMs : Infinity)
   const before = goodShare(totalOf(history.at(firstMs).requests))

@@ -7,7 +7,7 @@ import { drillCauses } from '../../vocabulary/diagnosis'
 import { declarations, drillParts } from '../../vocabulary/drills'
 import { isRightFor } from '../figures/diagnosis'
 import type { ReportModel } from '../report'
-import { type Debrief, declaredAfterMs, meantCause } from './drill'
+import { CAUSES_MAX, type Debrief, declaredAfterMs, incidentFromMs, meantCause } from './drill'
 
 export const RESULT_VERSION = 1
 export const RESULT_EXTENSION = 'drill-result'
@@ -41,7 +41,7 @@ export const drillResult = z.object({
   parts: z.record(z.enum(drillParts), points.nullable()),
   /**
    * - `declared`, `missed`: users were affected
-   * - `false-alarm`: declared without affected users, or before the first fault
+   * - `false-alarm`: declared without affected users, or before the incident
    * - `calm`: rightly not declared
    */
   declaration: z.enum(declarations),
@@ -50,7 +50,7 @@ export const drillResult = z.object({
   /** the faults that users felt, and whether the last hypothesis named their cause; null = no cause fits */
   failures: z.array(z.object({ cause: z.enum(drillCauses).nullable(), named: z.boolean() })).max(FAILURES_MAX),
   /** the last hypothesis; no causes = nothing is wrong; null = there was none */
-  suspected: z.object({ causes: z.array(z.enum(drillCauses)).max(2), text: line(500) }).nullable(),
+  suspected: z.object({ causes: z.array(z.enum(drillCauses)).max(CAUSES_MAX), text: line(500) }).nullable(),
   /** in user-seconds; `unattended` is null if it was not measured */
   damage: z.object({ trainee: amount, unattended: amount.nullable() }),
   hints: z.number().int().min(0).max(100),
@@ -85,14 +85,14 @@ export function drillResultOf(
         [meantCause(said, fault, diagnosis?.incidents ?? []), ...answers].some((right) => isRightFor(said, right)),
       ),
     })),
-    suspected: hypothesis ? { causes: suspected, text: hypothesis.text } : null,
+    suspected: hypothesis ? { causes: suspected.slice(0, CAUSES_MAX), text: hypothesis.text } : null,
     damage: { trainee: drill.damage.trainee, unattended: drill.damage.reference?.unattended ?? null },
     hints: drill.entries.filter(({ what }) => what === 'hint').length,
   } satisfies DrillResult)
 }
 
-export function declarationOf({ entries, onsetMs }: Debrief, isFelt: boolean): DrillResult['declaration'] {
-  const declared = entries.find(({ what }) => what === 'declared')
+export function declarationOf(drill: Debrief, isFelt: boolean): DrillResult['declaration'] {
+  const declared = drill.entries.find(({ what }) => what === 'declared')
   if (!declared) return isFelt ? 'missed' : 'calm'
-  return isFelt && declared.atMs >= (onsetMs ?? 0) ? 'declared' : 'false-alarm'
+  return isFelt && declared.atMs >= incidentFromMs(drill) ? 'declared' : 'false-alarm'
 }

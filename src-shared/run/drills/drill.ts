@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import type { Text } from '../../languages/text'
 import type { Capability } from '../../plan/capabilities'
-import { drillActions } from '../../plan/templates/drill-actions'
+import { drillActions, isAdded } from '../../plan/templates/drill-actions'
 import { causes, type DrillCause, drillCauses } from '../../vocabulary/diagnosis'
 import {
   type DrillAction,
@@ -16,12 +16,17 @@ import {
 import type { Evidence, Incident } from '../figures/diagnosis'
 import { type Roles, roles, severity, typedText } from './game-day'
 
+/** A game master can add faults to a scenario that already has two. */
+export const CAUSES_MAX = 4
+
 /**
  * What the trainee believes: what is wrong, and where. No causes = nothing is wrong. Among services, `nodes` can also
  * name a service, or a link such as `web->db`.
  */
 export const hypothesis = z.object({
-  causes: z.array(z.object({ cause: z.enum(drillCauses), nodes: z.array(z.string().max(100)).max(50) })).max(2),
+  causes: z
+    .array(z.object({ cause: z.enum(drillCauses), nodes: z.array(z.string().max(100)).max(50) }))
+    .max(CAUSES_MAX),
   text: z.string().max(500),
 })
 export type Hypothesis = z.infer<typeof hypothesis>
@@ -132,20 +137,29 @@ export interface Signal {
   evidence?: Evidence
 }
 
+/** Returns when the incident began: with the first fault, unless users felt only those that a game master added. */
+export function incidentFromMs({ truth, onsetMs }: Pick<Debrief, 'truth' | 'onsetMs'>): number {
+  const felt = truth.filter(({ isFelt }) => isFelt)
+  const isOnlyAdded = felt.length > 0 && felt.every(({ id }) => isAdded(id))
+  return isOnlyAdded ? Math.min(...felt.map(({ fromMs }) => fromMs)) : (onsetMs ?? 0)
+}
+
 /** Returns when a trainee could first know that users are affected. Of harm to data, only their messages tell. */
-export function firstSignMs({ entries, signals }: Pick<Debrief, 'entries' | 'signals'>): number | undefined {
+export function firstSignMs(drill: Pick<Debrief, 'entries' | 'signals' | 'truth' | 'onsetMs'>): number | undefined {
+  const { entries, signals } = drill
   const harmMs = signals.find(({ kind }) => kind === 'harm')?.atMs
   const signs = [
     ...signals.filter(({ kind }) => kind === 'requests' || kind === 'page'),
     ...entriesOf(entries, 'message').filter(({ atMs }) => atMs >= (harmMs ?? Infinity)),
   ]
-  return signs.length > 0 ? Math.min(...signs.map(({ atMs }) => atMs)) : harmMs
+  const firstMs = signs.length > 0 ? Math.min(...signs.map(({ atMs }) => atMs)) : harmMs
+  return firstMs === undefined ? undefined : Math.max(firstMs, incidentFromMs(drill))
 }
 
 /** Returns the time from the first visible sign to the declaration; null = either is missing. */
-export function declaredAfterMs({ entries, signals }: Debrief): number | null {
-  const visibleMs = firstSignMs({ entries, signals })
-  const declaredMs = entries.find(({ what }) => what === 'declared')?.atMs
+export function declaredAfterMs(drill: Debrief): number | null {
+  const visibleMs = firstSignMs(drill)
+  const declaredMs = drill.entries.find(({ what }) => what === 'declared')?.atMs
   return visibleMs === undefined || declaredMs === undefined ? null : Math.max(0, Math.round(declaredMs - visibleMs))
 }
 
@@ -228,7 +242,7 @@ export interface Debrief {
     toMs: number
     isFelt: boolean
   }[]
-  /** those of the drill's author. Each is as right as the causes of all faults together */
+  /** those of the drill's author. Each is as right as the causes of all planned faults together */
   answers?: RightDiagnosis[]
   signals: Signal[]
   /** everything that the trainee was told and did, oldest first */
@@ -249,6 +263,7 @@ export interface Debrief {
    * out
    */
   void: { kind: 'lab'; reason: Text } | { kind: 'early' } | null
+  /** as the author wrote them: they know nothing of the faults that a game master has added */
   cause: string | null
   remedy: string | null
   lesson: string | null

@@ -36,7 +36,7 @@ export const isGameDayResult = (result: HandedResult): result is GameDayResult =
 
 export function gameDayResultOf(model: DrillModel): GameDayResult {
   const { drill, report, startedAt } = model
-  const { impact } = new ServiceHistory(model)
+  const { impact, recoveryMs } = new ServiceHistory(model)
   const declaration = declarationOf(drill, impact !== null || drill.truth.some(({ isFelt }) => isFelt))
   return gameDayResult.parse({
     faultlineDrillResult: GAME_DAY_VERSION,
@@ -50,7 +50,7 @@ export function gameDayResultOf(model: DrillModel): GameDayResult {
       .slice(-HOLDERS_MAX),
     void: drill.void?.kind ?? null,
     recovery: impact === null ? 'calm' : impact.isOver ? 'recovered' : 'not-recovered',
-    recovered_ms: impact?.isOver ? Math.round(impact.toMs - impact.fromMs) : null,
+    recovered_ms: recoveryMs,
     severity: worstSeverity(drill),
     updates: entriesOf(drill.entries, 'status').length,
   } satisfies GameDayResult)

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { textSchema } from '../../languages/schema'
 import { controls } from '../../plan/templates/drill-controls'
+import type { DrillAction } from '../../vocabulary/drills'
 import { drillAction } from './drill'
 import { roles, severity } from './game-day'
 import { nodeReading } from './node-readings'
@@ -49,6 +50,8 @@ export const liveDrill = z.object({
     z.object({
       id: z.string(),
       action: drillAction,
+      /** as the move named it. `node` is its text */
+      subject: z.string(),
       node: z.string(),
       atMs: z.number(),
       /** on: it lasts and can be ended */
@@ -63,3 +66,7 @@ export const liveDrill = z.object({
   over: z.enum(['held', 'time', 'master']).nullable(),
 })
 export type LiveDrill = z.infer<typeof liveDrill>
+
+/** Whether an action is running or in effect. A second one would add to it, so the engine refuses that. */
+export const isUnderWay = (actions: LiveDrill['actions'], action: DrillAction, subject: string): boolean =>
+  actions.some((one) => one.action === action && one.subject === subject && ['running', 'on'].includes(one.state))

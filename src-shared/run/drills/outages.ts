@@ -17,7 +17,10 @@ type NamedTally = DueAndBad & { name: string }
 export interface Outage {
   fromMs: number
   toMs: number
-  /** the objective was then met for `SETTLED_MS`; false = the records or the incident ended before that */
+  /**
+   * the objective was then met for `SETTLED_MS`, or the drill ended because the service had held; false = the records
+   * or the incident ended before that
+   */
   isOver: boolean
 }
 
@@ -58,6 +61,12 @@ export class ServiceHistory {
   get impact(): Outage | null {
     const last = this.outages.at(-1)
     return last ? { ...last, fromMs: this.outages[0]!.fromMs } : null
+  }
+
+  /** The time to recovery, from the first sign to the end of the last outage; null = there was no outage, or no end. */
+  get recoveryMs(): number | null {
+    const { impact } = this
+    return impact?.isOver ? Math.round(impact.toMs - impact.fromMs) : null
   }
 
   /** what the checks of the system's data found in the whole run */
@@ -121,13 +130,14 @@ export class ServiceHistory {
       if (last && fromMs - last.toMs < SETTLED_MS) Object.assign(last, { toMs, bad: last.bad + tally.bad })
       else found.push({ fromMs, toMs, bad: tally.bad })
     }
-    const firstBadMs = this.model.drill.signals.find(({ kind }) => kind === 'requests')?.atMs ?? -Infinity
+    const { signals, why, overMs } = this.model.drill
+    const firstBadMs = signals.find(({ kind }) => kind === 'requests')?.atMs ?? -Infinity
     return found
       .filter(({ bad }) => bad >= BAD_REQUESTS_MIN)
       .map(({ fromMs, toMs }) => ({
         fromMs: firstBadMs >= fromMs && firstBadMs < Math.min(toMs, fromMs + widthMs) ? firstBadMs : fromMs,
         toMs,
-        isOver: untilMs - toMs >= SETTLED_MS,
+        isOver: untilMs - toMs >= SETTLED_MS || (why === 'held' && toMs <= overMs),
       }))
   }
 }

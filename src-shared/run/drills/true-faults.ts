@@ -12,6 +12,7 @@ import type { Debrief } from './drill'
 export type TrueFault = Debrief['truth'][number] & { endedBy?: string }
 
 type Applied = Timeline['faults'][number]
+type Recorded = Pick<ReportModel, 'timeline' | 'faults'>
 
 export const trueFaultsOf = (drill: Debrief, model: ReportModel): TrueFault[] =>
   drill.truth.map((fault) => {
@@ -21,7 +22,7 @@ export const trueFaultsOf = (drill: Debrief, model: ReportModel): TrueFault[] =>
   })
 
 /** Returns when the players had undone a fault on all its targets, and with which action; null = they didn't. */
-export function earlyEndOf(fault: Applied, model: ReportModel): { atMs: number; action: string } | null {
+export function earlyEndOf(fault: Applied, model: Recorded): { atMs: number; action: string } | null {
   const [fromMs, toMs] = fault.effective ?? [0, 0]
   const undoing = model.timeline.faults
     .flatMap((one) => (isAction(one.id) && one.effective ? { ...one, atMs: one.effective[0] } : []))
@@ -32,7 +33,7 @@ export function earlyEndOf(fault: Applied, model: ReportModel): { atMs: number; 
   return last && !ends.includes(undefined) ? { atMs: last.atMs, action: last.id } : null
 }
 
-function undoes(action: Applied, fault: Applied, model: ReportModel): boolean {
+function undoes(action: Applied, fault: Applied, model: Recorded): boolean {
   const [harm, remedy] = [findFault(fault.fault), findFault(action.fault)]
   if (harm?.halts) return remedy?.family === 'process' && remedy.revives
   if (!harm?.deploys || !remedy?.deploys) return false
@@ -41,7 +42,7 @@ function undoes(action: Applied, fault: Applied, model: ReportModel): boolean {
 }
 
 /** The record of a deployment has its settings as a plan writes them: `{ pool: 2, cache: false }`. */
-function settingsOf({ id }: Applied, { faults }: ReportModel): Map<string, string> {
+function settingsOf({ id }: Applied, { faults }: Recorded): Map<string, string> {
   const written = faults.find((one) => one.id === id)?.parameters.find(({ name }) => name === 'settings')?.value ?? ''
   return new Map([...written.matchAll(/([\w-]+): ([^,}]*)/g)].map(([, name, value]) => [name!, value!.trim()]))
 }

@@ -39,5 +39,9 @@ it('begins when its player is ready; a restart does not fix it, and the rollback
   expect(parts).toContainEqual({ part: 'diagnosis', earned: 30, of: 30 })
   expect(onsetMs).toBeGreaterThanOrEqual(entries.find(({ what }) => what === 'ready')!.atMs + 8_000)
   expect(onsetMs).toBeLessThanOrEqual(truth[0]!.fromMs)
+  const { runs } = JSON.parse((await sandbox.call('runs', '--json')).stdout) as { runs: { run: string }[] }
+  const { stdout: report } = await sandbox.call('report', runs[0]!.run, '--format', 'md', '--out', sandbox.dir)
+  // The orders are read again at the end, and neither restart has lost one.
+  expect(readFileSync(report.trim(), 'utf8')).not.toMatch(/not read again|no longer at the end/)
   await expectNothingLeft(sandbox, { ports: [] })
 })

@@ -25,12 +25,14 @@ it('has its updates beside the truth, a postmortem, and a place in the team’s 
     else if ('live' in message) frames.push(message.live)
   })
   let sent = 0
-  async function ask<C extends Channel>(channel: C, request: RequestOf<C>): Promise<void> {
+  async function send<C extends Channel>(channel: C, request: RequestOf<C>): Promise<unknown> {
     const id = sent++
     engine.send({ id, channel, request })
     await until(`the answer to ${channel}`, () => answers.has(id))
-    expect(answers.get(id)).toMatchObject({ ok: true })
+    return answers.get(id)
   }
+  const ask = async <C extends Channel>(channel: C, request: RequestOf<C>) =>
+    expect(await send(channel, request)).toMatchObject({ ok: true })
   const team = (move: RequestOf<'drill:move'>) => ask('drill:move', move)
   const master = (move: RequestOf<'master:move'>) => ask('master:move', move)
   /** Waits until the share of good requests has been like this for a time. */
@@ -53,6 +55,14 @@ it('has its updates beside the truth, a postmortem, and a place in the team’s 
   await team({ kind: 'act', action: 'restart', node: 'cache' })
   await untilGood('the shop has recovered', 7_000, (share) => share === 1)
   await team({ kind: 'status', text: 'It is over.' })
+  const shed = () => send('drill:move', { kind: 'act', action: 'shed-load', node: '' })
+  expect([...(await Promise.all([shed(), shed()])), await shed()]).toMatchObject(
+    [true, false, false].map((ok) => ({ ok })),
+  )
+  const shedding = () => frames.at(-1)!.drill!.actions.filter(({ action }) => action === 'shed-load')
+  await until('the action shows', () => shedding().length > 0)
+  await team({ kind: 'end-action', id: shedding()[0]!.id })
+  expect([shedding().length, await shed()]).toMatchObject([1, { ok: true }])
   await master({ kind: 'finish' })
   await team({ kind: 'finish' })
   await until('the run has ended', () => frames.at(-1)!.ended !== null)

@@ -44,6 +44,14 @@ describe('a request with a good answer', () => {
     expect(play(readingsOf('ticket-is-mailed', 20_000, 45_000, { waitedMs: 19_000 })).drill.damage.trainee).toBe(0)
   })
 
+  it('is damage if its data was lost later, also if it came before the fault, but is no outage', () => {
+    const { drill, model } = play(readingsOf('ticket-is-mailed', 10_000, 22_000, { isRepeated: true }))
+    expect(drill).toMatchObject({ damage: { trainee: 1_200 }, signals: [] })
+    expect(model.drillSeconds!.requests.flatMap(({ bad }) => bad).some(Boolean)).toBe(false)
+    const kept = readingsOf('ticket-is-mailed', 10_000, 22_000, { isRepeated: true, found: 'holds' })
+    expect(play(kept).drill.damage.trainee).toBe(0)
+  })
+
   it('counts once, also with a bad answer or two violations', () => {
     const both = [...doubled(20_000, 22_000), ...readingsOf('ticket-is-mailed', 20_000, 22_000, {})]
     expect(play(both, { operations: failing(20_000, 21_000) }).drill.damage.trainee).toBe(200)

@@ -82,7 +82,7 @@ describe('a postmortem', () => {
 
   it('has the measured impact and detection', () => {
     expect(outlineOf(day).draft.summary).toBe(
-      'Users of “Orders” were affected for 42 s. 4,200 of 4,200 requests (100 %) failed or took too long. The team declared an incident 6 s after the first sign. Its highest severity was SEV1. The service had recovered when the drill ended.',
+      'Users of “Orders” were affected for 42 s. 4,200 of 4,200 requests (100 %) failed or took too long. The team declared an incident 6 s after the first sign. Its highest severity was SEV1. The service recovered 42 s after the first sign.',
     )
     expect(rowsOf(document, 'postmortem-requests')).toEqual([['put', '4,200', '4,200', '100 %', '503']])
     expect(markdownOf(document)).toMatch(
@@ -129,8 +129,8 @@ describe('a postmortem', () => {
     [
       'a fault that ended at the same time',
       { failing: [[20_000, 42_000]], faultUntilMs: 42_000, moves: [restart] },
-      `- 12 s after ${A}, requests met the objective again. Around that time, this fault ended: Slow disk on n1.`,
-      '',
+      '- At 42 s, requests met the objective again. Around that time, this fault ended: Slow disk on n1. So the records don’t show that an action of the team helped.',
+      `- No clear change 12 s after ${A}: 0 % of the requests were good before, and 0 % then. Around that time, this fault ended: Slow disk on n1.`,
     ],
     [
       'an improvement, and its action still in effect',

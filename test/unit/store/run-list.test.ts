@@ -54,6 +54,21 @@ describe('a note and tags', () => {
 })
 
 describe('a database of an earlier version', () => {
+  it('gets the recovery of its drills again, and keeps the figures of its other runs', () => {
+    const database = new Database(path)
+    const version = migrations.findIndex((step) => step.includes('SET response = NULL'))
+    for (const sql of migrations.slice(0, version)) database.exec(sql)
+    database.pragma(`user_version = ${version}`)
+    database.exec(`
+      INSERT INTO run (id, run, title, plan_text, plan_sha256, seed, started_wall_ms, host, version, lab, verdict) VALUES
+        (1, 'run', 'T', '', 'ab', 1, 0, '{}', '0', '', 'HELD'), (2, 'drill', 'T', '', 'ab', 1, 0, '{}', '0', '', 'HELD');
+      INSERT INTO run_entry (run_id, response, drill) VALUES (1, '{}', 'null'), (2, '{}', '{"points":94}')`)
+    database.close()
+    const store = openStore(path)
+    expect(store.runsWithoutFigures()).toEqual(['drill'])
+    store.close()
+  })
+
   it('gets the key figures of its runs once', () => {
     createEarlier()
     const store = openStore(path)

@@ -88,6 +88,7 @@ export const drills: typeof en.drills = {
     where: '受影响的节点',
     why: '判断依据',
     add: '再加一个原因',
+    hedging: '写错的原因会拉低得分。',
     nothingElse: '没有别的问题',
     save: '保存',
     saved: '已保存',
