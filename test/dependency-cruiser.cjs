@@ -55,7 +55,7 @@ const analysis = [
   'call-by-call/search/',
   'timeouts/analysis/',
   'studies/compare/analysis/',
-  'checkup/(?!(?:checkups|history)\\.ts$)',
+  'checkup/(?!(?:checkups|history|overview)\\.ts$)',
 ].map((folder) => `^src-main/${folder}`)
 
 const libraries = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-no-pkg', 'npm-unknown']
