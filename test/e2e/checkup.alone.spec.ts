@@ -102,7 +102,10 @@ test('a check-up finds that users of a shop without a timeout hang, and the next
   await expect(page.getByText('payments-just-in-time').first()).toBeVisible()
 
   await openBuiltIn(page, 'Shop')
-  await page.getByRole('list', { name: 'Open' }).getByRole('button', { name: /orders doesn’t time out/ }).click()
+  await page
+    .getByRole('list', { name: 'Open' })
+    .getByRole('button', { name: /orders doesn’t time out/ })
+    .click()
   await expect(page.getByRole('button', { name: 'Check again' })).toBeEnabled()
   await expect(page.getByRole('button', { name: 'Continue' })).toBeVisible()
   await expectToFit(lab, 'checkup-of-system')

@@ -24,7 +24,14 @@ test('a missing timeout is found, fixed in the code, seen to be gone, and gets a
   await button('Record').click()
   await button('Run them').click()
   const recording = page.getByRole('region', { name: 'Recording' })
-  await (await fetch(`${await recording.getByText(/^http:/).first().textContent()}/quote`)).text()
+  await (
+    await fetch(
+      `${await recording
+        .getByText(/^http:/)
+        .first()
+        .textContent()}/quote`,
+    )
+  ).text()
   await expect(recording).toContainText('GET /quote')
   await button('Finish').click()
   await expect(page.getByRole('region', { name: 'Requests', exact: true })).toContainText('GET /quote')

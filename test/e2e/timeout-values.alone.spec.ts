@@ -41,7 +41,10 @@ test('one click finds the variable behind a timeout and compares values for it',
 
   // The run that has found the variable gives the link its range at once.
   await page.getByText('Runs', { exact: true }).last().click()
-  await page.getByRole('row', { name: /^timeouts/ }).getByRole('button').click()
+  await page
+    .getByRole('row', { name: /^timeouts/ })
+    .getByRole('button')
+    .click()
   await form.getByLabel('Link').selectOption('web->backed')
   await form.getByLabel('Latency in production').fill('200ms')
   await expect(form).toContainText('The lower end is 400 ms')

@@ -80,11 +80,7 @@ function separate(faults: readonly TruthRow[], suspected: readonly TruthRow[], c
       (other) => other.fromMs >= fault.fromMs + SETTLED_MS && (isAdded(other.id) || isAdded(fault.id)),
     )
     const onsetMs = resultOf(fault)?.onset_ms ?? Infinity
-    return (
-      later.length > 0 &&
-      later.some(({ fromMs }) => fromMs - EARLY_MS <= onsetMs) &&
-      !hasOwnDamage(fault, later, SETTLED_MS)
-    )
+    return later.some(({ fromMs }) => fromMs - EARLY_MS <= onsetMs) && !hasOwnDamage(fault, later, SETTLED_MS)
   }
   const felt = [...triggers, ...suspected.filter((fault) => !isCleared(fault))]
   // A fault that began during an outage shows only if that outlasts the others.

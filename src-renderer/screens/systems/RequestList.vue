@@ -19,20 +19,22 @@ const say = t.ownSystems.requests
 const textOf = (ask: Ask): string => (ask.kind === 'http' ? `${ask.method} ${ask.path}` : ask.send.trim())
 
 /** `sent`: null = it has no text to show. `isInLoad`: absent = it is sent when another request needs it */
-const rows = computed((): { name: string; sent: string | null; to?: string | null; isInLoad?: boolean; hasOwnWeight?: boolean }[] => {
-  const { description } = props
-  if (description?.client.kind === 'requests') {
-    const { write, read } = description.client
-    return [{ name: 'put', sent: textOf(write.ask) }, ...(read ? [{ name: 'get', sent: textOf(read.ask) }] : [])]
-  }
-  return (description ? namedRequestsOf(description) : []).map(({ name, http, to, isSetup, weight }) => ({
-    name,
-    sent: http && `${http.method} ${http.path}`,
-    to,
-    // A checkbox would forget any other weight.
-    ...(!isSetup && { isInLoad: weight > 0, hasOwnWeight: weight !== 0 && weight !== 1 }),
-  }))
-})
+const rows = computed(
+  (): { name: string; sent: string | null; to?: string | null; isInLoad?: boolean; hasOwnWeight?: boolean }[] => {
+    const { description } = props
+    if (description?.client.kind === 'requests') {
+      const { write, read } = description.client
+      return [{ name: 'put', sent: textOf(write.ask) }, ...(read ? [{ name: 'get', sent: textOf(read.ask) }] : [])]
+    }
+    return (description ? namedRequestsOf(description) : []).map(({ name, http, to, isSetup, weight }) => ({
+      name,
+      sent: http && `${http.method} ${http.path}`,
+      to,
+      // A checkbox would forget any other weight.
+      ...(!isSetup && { isInLoad: weight > 0, hasOwnWeight: weight !== 0 && weight !== 1 }),
+    }))
+  },
+)
 const hasServices = computed(() => rows.value.some(({ to }) => to))
 const usesKeys = computed(() => !props.description || props.description.client.kind === 'program')
 

@@ -54,7 +54,9 @@ export const hasKey = (entry: Entry, key: string): boolean =>
 
 /** Whether somebody still has to act on it. Only these are marked on the map. */
 export const isPending = (entry: Entry): boolean =>
-  entry.kind === 'question' ? !entry.answer || entry.answer.bug === true : entry.state === 'found' || entry.state === 'open'
+  entry.kind === 'question'
+    ? !entry.answer || entry.answer.bug === true
+    : entry.state === 'found' || entry.state === 'open'
 
 const placed = ({ link, service, title }: Pick<Weakness, 'link' | 'service'> & { title: Text }) => ({
   ...(link !== undefined && { link }),

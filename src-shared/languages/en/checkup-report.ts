@@ -86,7 +86,8 @@ export const checkupReport = {
 
   map: {
     services: 'The services, and who calls whom.',
-    marks: 'A number marks the place of a weakness, or where users arrive if that is not known; red means an outage or worse.',
+    marks:
+      'A number marks the place of a weakness, or where users arrive if that is not known; red means an outage or worse.',
     rows: 'A number is the row of a weakness that is there now; red means an outage or worse.',
   },
 

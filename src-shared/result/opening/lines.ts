@@ -97,7 +97,10 @@ const OUTAGE_REQUESTS_MIN = 3
 
 /** Returns the outage of a named request during the main fault, or else the bad requests of the whole run. */
 function harmOf(report: LoadReport, { main }: RunFacts): [harm: Message, isOut: boolean] {
-  const out = main?.requests.filter(({ availability, total, good }) => isOutage(availability) && total - good >= OUTAGE_REQUESTS_MIN) ?? []
+  const out =
+    main?.requests.filter(
+      ({ availability, total, good }) => isOutage(availability) && total - good >= OUTAGE_REQUESTS_MIN,
+    ) ?? []
   const [worst] = out.toSorted((a, b) => b.total - b.good - (a.total - a.good))
   if (worst) return [say.outage(worst.name, worst.total - worst.good, worst.total, out.length - 1), true]
   const [{ total }, bad] = [report.requests, countBad(report)]

@@ -18,9 +18,17 @@ describe('the figures of a link', () => {
     ...{ link: 'web->api', call: `GET /${request}`, request },
     waits: { answer: { ms } },
   })
-  const run = (id: string, calls: ReturnType<typeof call>[], requests = calls.map(({ request }) => request), made = calls) => ({
+  const run = (
+    id: string,
+    calls: ReturnType<typeof call>[],
+    requests = calls.map(({ request }) => request),
+    made = calls,
+  ) => ({
     run: id,
-    timeouts: { links: [{ link: 'web->api', protocol: 'http', calls }], requests: requests.map((name) => ({ name, calls: made.filter(({ request }) => request === name) })) },
+    timeouts: {
+      links: [{ link: 'web->api', protocol: 'http', calls }],
+      requests: requests.map((name) => ({ name, calls: made.filter(({ request }) => request === name) })),
+    },
   })
   const whole = run('whole', [call('a', null), call('b', 2_000)])
 
@@ -28,7 +36,11 @@ describe('the figures of a link', () => {
     ['follow a fix', [run('again', [call('a', 3_000)]), whole], 3_000],
     ['keep the longer timeout of a call that was not checked again', [run('again', [call('a', 500)]), whole], 2_000],
     ['still lack a timeout if another call has got one', [run('again', [call('b', 500)]), whole], null],
-    ['keep a call that a budget has left out', [run('again', [call('b', 500)], ['a', 'b'], [call('a', 0)]), whole], null],
+    [
+      'keep a call that a budget has left out',
+      [run('again', [call('b', 500)], ['a', 'b'], [call('a', 0)]), whole],
+      null,
+    ],
     ['forget a call that its request no longer makes', [run('again', [call('b', 500)], ['a', 'b']), whole], 500],
   ])('%s', (_, runs, ms) => {
     expect(measuredLinks(runs)).toMatchObject([{ link: 'web->api', run: 'again', timeout_ms: ms }])
@@ -49,7 +61,9 @@ it('what a check-up in progress finds is listed once, and also if it had been go
   const { checkup } = judgeCheckupRecord('weaknesses/retry-storm')
   const known = trackWeaknesses([checkup]).map((one) => one.known)
   const statesWith = (weaknesses: typeof known) =>
-    listEntries({ weaknesses, questions: [] }, null, { result: checkup, early: listedIn(checkup) }).map((one) => one.state)
+    listEntries({ weaknesses, questions: [] }, null, { result: checkup, early: listedIn(checkup) }).map(
+      (one) => one.state,
+    )
   expect(statesWith([])).toEqual(['found'])
   expect(statesWith(known)).toEqual(['open'])
   expect(statesWith(known.map((one) => (one.state === 'open' ? { ...one, state: 'gone' } : one)))).toEqual(['found'])
@@ -58,7 +72,9 @@ it('what a check-up in progress finds is listed once, and also if it had been go
 it('a weakness of single requests that no waterfall explains shows what users got', () => {
   const [weakness] = listedIn(judgeCheckupRecord('weaknesses/never-calls-again').checkup)
   const { model } = judgeRecord('weaknesses/never-calls-again')
-  expect(evidenceOf(weakness!, model)).toMatchObject([{ kind: 'table', rows: expect.arrayContaining([expect.arrayContaining([weakness!.requests[0]])]) }])
+  expect(evidenceOf(weakness!, model)).toMatchObject([
+    { kind: 'table', rows: expect.arrayContaining([expect.arrayContaining([weakness!.requests[0]])]) },
+  ])
 })
 
 it.each([
@@ -104,6 +120,7 @@ it.each(['shop', 'ticket-shop'])('each fault that is offered for a link of %s gi
     faultsOnLink(link, description).map((fault) => breakingPlan(system, description, link, fault)),
   )
   expect(plans.length).toBeGreaterThan(20)
-  const errorsOf = (text: string) => parsePlan(text, systemsFrom('.')).problems.filter(({ severity }) => severity === 'error')
+  const errorsOf = (text: string) =>
+    parsePlan(text, systemsFrom('.')).problems.filter(({ severity }) => severity === 'error')
   expect(plans.flatMap(errorsOf).map(({ message }) => String(message))).toEqual([])
 })

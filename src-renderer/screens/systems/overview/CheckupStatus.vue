@@ -49,7 +49,9 @@ const isPartial = computed(() => last.value && (last.value.end !== 'COMPLETED' |
     <button v-if="last" type="button" class="link cut-off" @click="overview.chosen = 'checkup'">
       {{ grammar.labelled(isPartial ? texts.checkups.screen.unfinished : say.last, localTime(last.started)) }}
     </button>
-    <span v-else-if="overview.shown" class="soft cut-off">{{ unfinished ? texts.checkups.screen.unfinished : say.none }}</span>
+    <span v-else-if="overview.shown" class="soft cut-off">{{
+      unfinished ? texts.checkups.screen.unfinished : say.none
+    }}</span>
     <div class="flexible gap-2 rigid to-end">
       <button v-if="unfinished" type="button" class="action" @click="checkup.resume(unfinished.checkup)">
         {{ t.compare.continue }}

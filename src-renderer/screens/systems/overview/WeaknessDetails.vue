@@ -83,11 +83,11 @@ const answer = computed(() => {
       </template>
       <CheckAgain v-if="!overview.progress" class="primary" :of="overview.shown!" :ids="[known.id]" />
     </div>
-      <p v-if="weakness" class="about flexible wrap soft small">
-        <TextView v-if="isStanding || !known" :text="symptomOf(weakness)" />
-        <span v-if="known">{{ say.seen(localTime(known.last_seen.started)) }}</span>
-        <button v-if="model" type="button" class="link" @click="result.open(weakness.run)">{{ say.openRun }}</button>
-      </p>
+    <p v-if="weakness" class="about flexible wrap soft small">
+      <TextView v-if="isStanding || !known" :text="symptomOf(weakness)" />
+      <span v-if="known">{{ say.seen(localTime(known.last_seen.started)) }}</span>
+      <button v-if="model" type="button" class="link" @click="result.open(weakness.run)">{{ say.openRun }}</button>
+    </p>
   </header>
   <AcceptForm v-if="isAccepting && entry.state === 'open'" :known="known!" @done="isAccepting = false" />
   <p v-if="answer" class="answer" :class="`tone-${answer.tone}`" role="status">
