@@ -11,13 +11,11 @@ async function take(page: Page, name: string): Promise<void> {
   await page.screenshot({ path: inRoot('resources/screenshots', `${name}.png`), animations: 'disabled' })
 }
 
-test('system: the ticket shop after a check-up', async ({ lab: { page } }) => {
-  await openBuiltIn(page, 'Ticket shop')
+test('system: the shop after the first step of a check-up', async ({ lab: { page } }) => {
+  await openBuiltIn(page, 'Shop')
   await page.getByRole('button', { name: 'Start check-up' }).click()
-  await expect(page.getByRole('list', { name: 'Just found' })).toContainText('twice', { timeout: 400_000 })
-  await page.getByRole('button', { name: /twice/ }).last().click()
-  await expect(page.getByRole('button', { name: 'Open run' })).toBeVisible({ timeout: 400_000 })
-  await page.getByRole('button', { name: 'Stop', exact: true }).click() // the experiments under load take minutes
+  await expect(page.getByRole('button', { name: 'Open run' })).toBeVisible({ timeout: 120_000 })
+  await page.getByRole('button', { name: 'Stop', exact: true }).click() // the rest takes minutes
   await expect(page.getByRole('button', { name: 'Check again', exact: true })).toBeVisible()
   await expect(page.getByText('Usual remedy')).toBeAttached()
   await take(page, 'system')
