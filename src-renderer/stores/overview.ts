@@ -68,8 +68,7 @@ export const overview = createStore('overview', () => {
       return
     }
     chosen.value = { entry: weakness.id }
-    ownSystems.change(edited)
-    await ownSystems.save()
+    await ownSystems.apply(edited)
   }
 
   return { all, shown, failure: loading.failure, chosenValues, chosen, selected, entries, progress, load, accept }

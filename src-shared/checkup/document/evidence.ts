@@ -9,7 +9,7 @@ import { diagramOf } from '../../result/sections/call-by-call'
 import { loggedTrouble } from '../../result/sections/course'
 import { userText } from '../../result/timeouts/phrases'
 import { hadLoad, type ReportModel } from '../../run/report'
-import type { Timeouts } from '../../timeouts/timeouts'
+import type { RequestCalls, Timeouts } from '../../timeouts/timeouts'
 import type { WeaknessKind } from '../../vocabulary/checkup'
 import { FAILURE_KINDS } from '../../vocabulary/timeouts'
 import type { Weakness } from '../weaknesses'
@@ -23,7 +23,8 @@ export function evidenceOf(weakness: Weakness, model: ReportModel): Block[] {
   const { timeouts } = model.report
   if (hadLoad(model.report)) return underLoad(model)
   if (!timeouts) return diagramsOf(weakness, model)
-  return OF_WAITS.includes(weakness.kind) ? waitsOf(weakness, timeouts) : outcomesOf(weakness, timeouts)
+  if (!OF_WAITS.includes(weakness.kind)) return outcomesOf(weakness, timeouts)
+  return waterfallBlocks(timeouts, ({ name }) => name === weakness.requests[0])
 }
 
 function underLoad(model: ReportModel): Block[] {
@@ -47,9 +48,9 @@ function diagramsOf({ retest }: Weakness, model: ReportModel): Block[] {
   return found ? [diagramOf(found, model)] : []
 }
 
-/** Returns the waterfall of the first request that suffers. */
-function waitsOf({ requests: [first] }: Weakness, timeouts: Timeouts): Block[] {
-  const waterfalls = waterfallsOf({ ...timeouts, requests: timeouts.requests.filter(({ name }) => name === first) })
+/** Returns the waterfalls of some requests; empty = none of them has a measured call. */
+export function waterfallBlocks(timeouts: Timeouts, isShown: (request: RequestCalls) => boolean): Block[] {
+  const waterfalls = waterfallsOf({ ...timeouts, requests: timeouts.requests.filter(isShown) })
   return waterfalls.length > 0 ? [{ kind: 'waterfalls', waterfalls }] : []
 }
 

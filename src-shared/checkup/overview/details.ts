@@ -1,13 +1,13 @@
 /** What a system's page shows for one weakness or one link. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { waterfallsOf } from '../../result/charts/waterfall'
-import { type Block, type Cell, code, facts, present, table } from '../../result/document'
+import { type Block, type Cell, code, facts, table } from '../../result/document'
 import { attemptsText, waitText } from '../../result/timeouts/phrases'
 import { duration } from '../../result/words/numbers'
 import type { CallTimeouts, Timeouts } from '../../timeouts/timeouts'
 import type { Checkup } from '../checkup'
 import { loggedText, remedyOf } from '../document/entries'
+import { waterfallBlocks } from '../document/evidence'
 import type { Weakness } from '../weaknesses'
 import type { MeasuredLink } from './overview'
 
@@ -39,8 +39,5 @@ export function callsTable({ calls }: MeasuredLink): Block {
 }
 
 /** Returns the waterfalls of the requests that use a link. */
-export function linkWaterfalls(link: string, timeouts: Timeouts): Block[] {
-  const requests = timeouts.requests.filter(({ calls }) => calls.some((call) => call.link === link))
-  const waterfalls = waterfallsOf({ ...timeouts, requests })
-  return present<Block>([waterfalls.length > 0 && { kind: 'waterfalls', waterfalls }])
-}
+export const linkWaterfalls = (link: string, timeouts: Timeouts): Block[] =>
+  waterfallBlocks(timeouts, ({ calls }) => calls.some((call) => call.link === link))

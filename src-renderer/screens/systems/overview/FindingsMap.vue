@@ -65,10 +65,11 @@ const plates = computed(() => {
   )
 })
 
-const places = computed(() => {
-  const widths = new Map([...plates.value].map(([name, { widthPx }]) => [name, widthPx]))
-  return placeWithPlates(props.graph, size.value, widths)
-})
+/** A check-up sends new findings several times a second, but only other widths need a new layout. */
+const widthsText = computed(() => JSON.stringify([...plates.value].map(([name, { widthPx }]) => [name, widthPx])))
+const places = computed(() =>
+  placeWithPlates(props.graph, size.value, new Map(JSON.parse(widthsText.value) as [string, number][])),
+)
 const scale = computed(() =>
   Math.max(SCALE_MIN, Math.min(size.value.width / places.value.width, size.value.height / places.value.height)),
 )
