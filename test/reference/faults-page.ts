@@ -1,9 +1,9 @@
-/** Writes the faults, and other lists of parameters, for the handbook in each language. */
+/** Writes the faults and the metrics for the handbook in each language. */
 import { all } from '@shared/languages/all'
 import type { Language } from '@shared/languages/language'
 import { mapMessages, type Message } from '@shared/languages/text'
 import { entryAt } from '@shared/languages/translated'
-import { liveMetricNames, liveMetrics } from '@shared/plan/expectations/metrics'
+import { liveMetricNames, liveMetrics, metricNames, metrics } from '@shared/plan/expectations/metrics'
 import { catalogue, type CatalogueFault, type CatalogueParameter } from '@shared/plan/faults/catalogue'
 import { code, paragraphs } from './markdown'
 
@@ -17,6 +17,8 @@ const en = {
   targets: (targets: CatalogueFault['targets']) => `Target: ${targets}`,
   also: (names: string) => `Also ${names}`,
   initial: (value: string) => `default ${value}`,
+  narrowedBy: (keys: string) => `Can be narrowed by ${keys}:`,
+  wholeRun: 'Always of the whole run:',
   signedRange: (least: string, most: string) => `${least} to ${most}`,
 }
 
@@ -28,6 +30,8 @@ const zh: typeof en = {
   targets: (targets) => all.zh.commands.faults.targets[targets],
   also: (names) => `另有 ${names}`,
   initial: (value) => `默认 ${value}`,
+  narrowedBy: (keys) => `可以用 ${keys} 限定范围：`,
+  wholeRun: '总是针对整次运行：',
   signedRange: (least, most) => `${least} 到 ${most}`,
 }
 
@@ -42,8 +46,20 @@ export function faultsPage(language: Language): string {
 export const liveMetricList = (language: Language): string =>
   liveMetricNames.map((name) => `${item(code(name), shown(liveMetrics[name].help, language), language)}\n`).join('')
 
+/** Lists the metrics of expectations, grouped by the keys that narrow them. */
+export function metricList(language: Language): string {
+  const say = wordsIn(language)
+  const groups = Map.groupBy(metricNames, (name) => say.series(metrics[name].narrowedBy.map(code)))
+  return paragraphs(
+    [...groups].flatMap(([keys, names]) => [
+      keys === '' ? say.wholeRun : say.narrowedBy(keys),
+      names.map((name) => item(code(name), shown(metrics[name].help, language), language)).join('\n'),
+    ]),
+  )
+}
+
 /** A parameter without a remark is required. */
-export function parameterItem(parameter: CatalogueParameter, language: Language): string {
+function parameterItem(parameter: CatalogueParameter, language: Language): string {
   const say = wordsIn(language)
   const help = shown(parameter.help, language).replace(say.example, '')
   const [values, initial] = [valuesOf(parameter, language), defaultOf(parameter, language)]

@@ -1,6 +1,7 @@
 /** The shapes of plans and descriptions: their readers and specimens, and the few facts that a reader doesn't record. */
 import { readFileSync } from 'node:fs'
 import { parseAllDocuments } from 'yaml'
+import { metricNames } from '@shared/plan/expectations/metrics'
 import { faultKinds } from '@shared/plan/faults'
 import { wholeOutlineOf } from '@shared/plan/parse'
 import { SYSTEMS } from '@shared/plan/plan'
@@ -87,6 +88,7 @@ const plans: Format = {
     'callByCall.faults.as': { initial: '`reset`' },
     alerts: { initial: 'the [standard rules](slos.md)' },
     'slos.alerts': { initial: 'those of the plan' },
+    'expect.metric': { type: ['a [metric](plan-sections.md#metrics)', { enum: metricNames }] },
     'expect.during': { initial: '`fault-and-after`' },
     'variants.NAME': { type: ['map from paths to values', MAP] },
     'compare.vary': { type: ['map, or list of maps', { type: ['object', 'array', 'null'] }], initial: 'the variants' },

@@ -1,9 +1,13 @@
-/** Writes the shape of a format as a page of the handbook: one table for each map. */
+/** Writes the shape of a format as a page of the handbook: one table for each map, and each shared row once. */
+import { isDeepStrictEqual } from 'node:util'
 import { texts } from '@shared/languages'
 import { describeParameter } from '@shared/plan/faults/catalogue'
 import type { Field } from '@shared/yaml/field'
 import { choices, code, paragraphs, plain, table } from './markdown'
 import { isOpen, NAME, type Shape, shapesIn } from './shape'
+
+/** A sentence that refers to fewer rows would be as long as they are. */
+const SHARED_ROWS_MIN = 3
 
 export function keysPage(root: Shape): string {
   const maps = shapesIn(root).filter(hasTable)
@@ -12,15 +16,19 @@ export function keysPage(root: Shape): string {
   const groups = [...alike.values()].map((group) => group.toSorted((a, b) => a.path.length - b.path.length))
   const groupOf = (shape: Shape): Shape[] => groups.find((group) => group.includes(shape))!
   const anchorOf: Anchors = (shape) => groupOf(shape)[0]!.path.toLowerCase().replaceAll('.', '')
+  const printed: Table[] = []
   return paragraphs(
     maps.flatMap((shape) => {
       const [first, ...others] = groupOf(shape)
       if (shape !== first) return []
       const paths = others.map(({ path }) => code(path))
+      const { own, shared } = splitRows(rowsOf(shape, anchorOf), printed)
+      printed.push({ link: `[${code(shape.path)}](#${anchorOf(shape)})`, rows: own })
       return [
         headingOf(shape),
         ...(paths.length > 0 ? [`The same keys apply to ${texts.grammar.and(paths)}.`] : []),
-        table(['key', 'type', 'default', 'meaning'], rowsOf(shape, anchorOf)),
+        ...shared.map(({ link, rows }) => `As in ${link}: ${rows.map(([key]) => key).join(', ')}.`),
+        ...(own.length > 0 ? [table(['key', 'type', 'default', 'meaning'], own)] : []),
       ]
     }),
   )
@@ -31,6 +39,22 @@ export const defaultOf = (field: Field<unknown>): string | null =>
   field.initial === undefined || (field.initial === null && !field.words) ? null : field.format(field.initial) || null
 
 type Anchors = (shape: Shape) => string
+
+interface Table {
+  link: string
+  rows: string[][]
+}
+
+/** Separates the rows that earlier tables already have, beginning with the table that has most of them. */
+function splitRows(rows: string[][], earlier: readonly Table[]): { own: string[][]; shared: Table[] } {
+  const [most] = earlier
+    .map((one) => ({ ...one, rows: rows.filter((row) => one.rows.some((other) => isDeepStrictEqual(other, row))) }))
+    .toSorted((a, b) => b.rows.length - a.rows.length)
+  if (!most || most.rows.length < SHARED_ROWS_MIN) return { own: rows, shared: [] }
+  const rest = rows.filter((row) => !most.rows.includes(row))
+  const { own, shared } = splitRows(rest, earlier)
+  return { own, shared: [most, ...shared] }
+}
 
 const hasTable = ({ keys }: Shape): boolean => [...keys.keys()].some((key) => key !== NAME)
 

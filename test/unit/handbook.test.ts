@@ -5,7 +5,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { metricNames } from '@shared/plan/expectations/metrics'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { stepsOf } from '../tutorial'
 
@@ -71,15 +70,6 @@ describe.each([...new Set(pages)])('%s', (page) => {
       ...sources.filter((path) => !files.some((file) => file.endsWith(`/${path}`))),
     ]).toEqual([])
   })
-})
-
-it.each(['reference/plan-sections.md', 'zh/reference/plan-sections.md'])('%s names every metric', (page) => {
-  const text = read(join('resources/handbook', page))
-  expect(
-    metricNames.filter(
-      (name) => !text.includes(`\`${name}\``) && !text.includes(`\`${name.replace('latency.', '')}\``),
-    ),
-  ).toEqual([])
 })
 
 it('the index lists every page', () => {

@@ -4,22 +4,14 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { describeParameter } from '@shared/plan/faults/catalogue'
-import type { Fields } from '@shared/yaml/field'
-import { clientFields } from '@shared/plan/sections/fields'
 import { inRoot } from '../../src-main/setup/places.mjs'
-import { faultsPage, liveMetricList, parameterItem } from '../reference/faults-page'
+import { faultsPage, liveMetricList, metricList } from '../reference/faults-page'
 import { descriptionShape, planShape } from '../reference/formats'
 import { keysPage } from '../reference/keys-page'
 import { schemaOf } from '../reference/schema'
 import { verbsPage } from '../reference/verbs-page'
 
 const [plan, description] = [planShape(), descriptionShape()]
-
-const policies = Object.entries<Fields>(clientFields).map(([policy, fields]) => {
-  const items = Object.entries(fields).map(([name, field]) => parameterItem(describeParameter(name, field), 'en'))
-  return [policy, `${items.join('\n')}\n`] as const
-})
 
 /** A whole file, or the parts of a page between `<!-- begin NAME -->` and `<!-- end -->`. */
 const generated: Record<string, string | Record<string, string>> = {
@@ -28,7 +20,8 @@ const generated: Record<string, string | Record<string, string>> = {
   'handbook/reference/description-keys.md': { keys: keysPage(description) },
   'handbook/reference/faults.md': { metrics: liveMetricList('en'), faults: faultsPage('en') },
   'handbook/zh/reference/faults.md': { metrics: liveMetricList('zh'), faults: faultsPage('zh') },
-  'handbook/reference/clients.md': Object.fromEntries(policies),
+  'handbook/reference/plan-sections.md': { metrics: metricList('en') },
+  'handbook/zh/reference/plan-sections.md': { metrics: metricList('zh') },
   'schemas/plan.schema.json': schemaOf('Faultline plan', plan),
   'schemas/description.schema.json': schemaOf('Faultline system description', description),
 }

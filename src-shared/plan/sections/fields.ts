@@ -156,9 +156,6 @@ export const policyFields = {
   },
 }
 
-/** All settings, as the handbook lists them. */
-export const clientFields = { client: settingFields, ...policyFields }
-
 // `slos` and `expect`
 
 export const sloFields = {
