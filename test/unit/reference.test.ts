@@ -8,6 +8,7 @@ import { inRoot } from '../../src-main/setup/places.mjs'
 import { faultsPage, liveMetricList, metricList } from '../reference/faults-page'
 import { descriptionShape, planShape } from '../reference/formats'
 import { keysPage } from '../reference/keys-page'
+import { partsTable } from '../reference/parts-table'
 import { schemaOf } from '../reference/schema'
 import { verbsPage } from '../reference/verbs-page'
 
@@ -22,6 +23,8 @@ const generated: Record<string, string | Record<string, string>> = {
   'handbook/zh/reference/faults.md': { metrics: liveMetricList('zh'), faults: faultsPage('zh') },
   'handbook/reference/plan-sections.md': { metrics: metricList('en') },
   'handbook/zh/reference/plan-sections.md': { metrics: metricList('zh') },
+  'handbook/reference/parts.md': { parts: partsTable('en') },
+  'handbook/zh/reference/parts.md': { parts: partsTable('zh') },
   'schemas/plan.schema.json': schemaOf('Faultline plan', plan),
   'schemas/description.schema.json': schemaOf('Faultline system description', description),
 }
