@@ -27,8 +27,7 @@ export const links = {
   httpError: {
     help: 'answers calls between services with an HTTP error',
     everyday: ['a dependency returns errors', 'too many requests', 'service unavailable'],
-    caution:
-      'The called service never gets these calls. A gRPC call gets the matching code. Not for connections with TLS',
+    caution: 'The called service never gets these calls. A gRPC call gets the matching code',
     status: 'status of the answer, such as 500, 503 or 429',
     retryAfter: 'value of the header Retry-After, in whole seconds; default: no such header',
     wholeSeconds: 'Retry-After counts whole seconds',
@@ -36,7 +35,7 @@ export const links = {
   grpcError: {
     help: 'answers gRPC calls between services with an error code',
     everyday: ['a gRPC method fails', 'a gRPC server is unavailable'],
-    caution: 'The called service never gets these calls. Not for connections with TLS',
+    caution: 'The called service never gets these calls',
     code: 'name of the code, such as UNAVAILABLE, INTERNAL or RESOURCE_EXHAUSTED',
   },
   lostCall: {
@@ -78,7 +77,7 @@ export const links = {
       'a write reaches a read-only replica',
       'the database has too many clients',
     ],
-    caution: 'The database never executes these statements. Not for connections with TLS',
+    caution: 'The database never executes these statements',
     error: 'the error; too-many-connections refuses new connections, and the others fail statements',
     refusesLogins: 'too-many-connections refuses new connections, so it fails no statement. Remove "statement"',
     evidence: (link: string, hit: number, matched: number, error: string) =>
@@ -87,8 +86,7 @@ export const links = {
   brokerError: {
     help: 'makes a message broker refuse publishes, block its publishers, or close connections',
     everyday: ['a queue is full', 'the broker has a memory alarm', 'the broker shuts down'],
-    caution:
-      'Only for AMQP without TLS, and in AMQP 1.0 only shutdown. A publisher without confirms never learns of a nack',
+    caution: 'Only for AMQP, and in AMQP 1.0 only shutdown. A publisher without confirms never learns of a nack',
     error: 'nack refuses a publish, blocked holds the connection until the fault ends, and shutdown closes it with 320',
     evidence: (link: string, hit: number, matched: number, error: string) =>
       `${link}: ${hit} of ${plural(matched, 'call')} met the broker error “${error}”`,
@@ -97,7 +95,7 @@ export const links = {
   redelivery: {
     help: 'makes the broker deliver a message again that its consumer has acknowledged',
     everyday: ['a message is delivered twice', 'an acknowledgement does not reach the broker'],
-    caution: 'Each message comes once more. Only for AMQP without TLS, and not with automatic acknowledgement',
+    caution: 'Each message comes once more. Only for AMQP, and not with automatic acknowledgement',
     evidence: (link: string, hit: number, matched: number) =>
       `${link}: ${hit} of ${plural(matched, 'acknowledged message')} went back to the queue`,
     sizeName: 'messages requeued',

@@ -19,7 +19,7 @@ export const links: typeof en.links = {
   httpError: {
     help: '用 HTTP 错误响应服务之间的调用',
     everyday: ['依赖返回错误', '请求过多', '服务不可用'],
-    caution: '被调用的服务不会收到这些调用。gRPC 调用会收到对应的错误码。不适用于 TLS 连接',
+    caution: '被调用的服务不会收到这些调用。gRPC 调用会收到对应的错误码',
     status: '响应的状态码，如 500、503 或 429',
     retryAfter: 'Retry-After 响应头的值，须为整秒；默认不带这个响应头',
     wholeSeconds: 'Retry-After 只能是整秒',
@@ -27,7 +27,7 @@ export const links: typeof en.links = {
   grpcError: {
     help: '用错误码响应服务之间的 gRPC 调用',
     everyday: ['gRPC 方法失败', 'gRPC 服务不可用'],
-    caution: '被调用的服务不会收到这些调用。不适用于 TLS 连接',
+    caution: '被调用的服务不会收到这些调用',
     code: '错误码的名称，如 UNAVAILABLE、INTERNAL 或 RESOURCE_EXHAUSTED',
   },
   lostCall: {
@@ -64,7 +64,7 @@ export const links: typeof en.links = {
   databaseError: {
     help: '让语句或登录以 PostgreSQL、MySQL、Redis 或 MongoDB 自身的错误失败',
     everyday: ['数据库报告死锁', '写请求到达只读副本', '数据库连接数过多'],
-    caution: '数据库不会执行这些语句。不适用于使用 TLS 的连接',
+    caution: '数据库不会执行这些语句',
     error: '错误的种类；too-many-connections 拒绝新连接，其余的让语句失败',
     refusesLogins: 'too-many-connections 拒绝的是新连接，不会让语句失败。请删除“statement”',
     evidence: (link, hit, matched, error) => `${link}：${matched} 次调用中有 ${hit} 次以 ${error} 失败`,
@@ -72,7 +72,7 @@ export const links: typeof en.links = {
   brokerError: {
     help: '让消息代理拒绝发布、阻塞发布者或关闭连接',
     everyday: ['队列已满', '消息代理触发内存告警', '消息代理关闭'],
-    caution: '仅适用于不使用 TLS 的 AMQP，AMQP 1.0 只支持 shutdown。未启用发布确认的发布者无法得知消息被拒绝',
+    caution: '仅适用于 AMQP，AMQP 1.0 只支持 shutdown。未启用发布确认的发布者无法得知消息被拒绝',
     error: 'nack 拒绝发布，blocked 阻塞连接直到故障结束，shutdown 以 320 关闭连接',
     evidence: (link, hit, matched, error) => `${link}：${matched} 次调用中有 ${hit} 次遇到消息代理错误“${error}”`,
     sizeName: '遇到该错误的调用',
@@ -80,7 +80,7 @@ export const links: typeof en.links = {
   redelivery: {
     help: '让消息代理再次投递消费者已确认的消息',
     everyday: ['同一条消息被投递两次', '确认没有到达消息代理'],
-    caution: '每条消息只多投递一次。仅适用于不使用 TLS 的 AMQP，不适用于自动确认',
+    caution: '每条消息只多投递一次。仅适用于 AMQP，不适用于自动确认',
     evidence: (link, hit, matched) => `${link}：${matched} 条已确认的消息中有 ${hit} 条重新入队`,
     sizeName: '重新入队的消息',
   },
