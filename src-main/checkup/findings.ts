@@ -41,10 +41,20 @@ export const missedFor = (run: StudyRun, finding: FindingKind): ExpectationResul
   )
 
 /** Whether a missed limit on the share of good requests stands for an outage, although no gap was longer than promised. */
-export function showsOutage({ metric, op, observed }: ExpectationResult, report: Report): boolean {
-  if (metric === 'availability') return typeof observed === 'number' && isOutage(observed)
+export function showsOutage(expectation: ExpectationResult, report: Report): boolean {
+  const { metric, op, observed } = expectation
+  if (metric === 'availability') return typeof observed === 'number' && isOutage(observed, badIn(expectation, report))
   const own = duringFault(report).find(({ name }) => name === op)
-  return metric === 'availability.slices' && isOutage(own?.availability ?? null)
+  return metric === 'availability.slices' && own !== undefined && isOutage(own.availability, own.total - own.good)
+}
+
+/** Counts the bad requests that an expectation is about: those during its fault, or else those of the whole run. */
+function badIn({ op, during }: ExpectationResult, report: Report): number {
+  const isOwn = ({ name }: { name: string }): boolean => op === undefined || name === op
+  const inFault = during === 'fault' ? duringFault(report).filter(isOwn) : []
+  if (inFault.length > 0) return inFault.reduce((sum, { total, good }) => sum + total - good, 0)
+  const { requests, availability } = report.by_request?.find(({ name }) => name === op) ?? report
+  return Math.round((requests?.total ?? 0) * (1 - (availability?.requests ?? 1)))
 }
 
 /** What has happened to one request explains nothing about another, and a few wrong answers explain no outage. */

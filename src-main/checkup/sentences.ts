@@ -204,10 +204,10 @@ const isRefusal = (status: number): boolean => status >= 400 && status < 500 && 
 
 const numberOf = ({ observed, at_least }: ExpectationResult): number => Number(observed ?? at_least)
 
-const isOutage = ({ metric }: ExpectationResult): boolean => metric === 'unavailability.longest'
+const limitsOutage = ({ metric }: ExpectationResult): boolean => metric === 'unavailability.longest'
 
 function longestOutageMs(report: Report): number {
-  const outages = report.expectations.filter((one) => isOutage(one) && !isIdleGap(one, report))
+  const outages = report.expectations.filter((one) => limitsOutage(one) && !isIdleGap(one, report))
   return Math.max(0, ...outages.map(numberOf))
 }
 

@@ -25,6 +25,7 @@
  *
  * `request-recovery.ts` and `chance-return.ts` can make these moments later. A fault has no recovery if the service was bad before it (see `badBefore`).
  */
+import { OUTAGE_REQUESTS_MIN } from '@shared/run/figures/impact'
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { holdMsOf } from '@shared/plan/time/phases'
@@ -407,7 +408,6 @@ export function measureBaseline(
 }
 
 export const FALSE_OUTAGES_MAX = 0.001
-const OUTAGE_REQUESTS_MIN = 3
 
 /**
  * Returns how many consecutive bad requests are an outage: the smallest k ≥ 3 with requests · badRatio^k ≤ 0.001.

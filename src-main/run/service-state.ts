@@ -4,7 +4,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { isOutage } from '@shared/run/figures/impact'
+import { isNearlyAllBad } from '@shared/run/figures/impact'
 
 const say = message.lab.service
 
@@ -51,7 +51,7 @@ export function serviceStateOf(now: ServiceReadings): ServiceState {
   const hasQuorum = now.leader !== null || now.reachable > now.voters / 2 // a quorum acknowledges the leader
   const isSilent = now.unservedMs === null || now.unservedMs >= SILENCE_MS
   const hasCause = !hasQuorum || now.leaderlessMs >= LEADERLESS_MS || now.leader?.isCutFromClients === true
-  const isOut = isOutage(now.availability) || (isSilent && hasCause)
+  const isOut = isNearlyAllBad(now.availability) || (isSilent && hasCause)
   const isLed = now.leader !== null || now.leaderlessMs < LATE_HEARTBEAT_MS
   const isWell = isLed && (now.availability === null || now.availability >= now.objective)
   if (isWell && !isOut) return { state: 'SERVING', reason: '' }
@@ -63,7 +63,7 @@ export function stateWithoutLeader(
   now: Pick<ServiceReadings, 'voters' | 'running' | 'availability' | 'unservedMs' | 'objective'>,
 ): ServiceState {
   const { voters, running, availability, unservedMs, objective } = now
-  const isOut = isOutage(availability) || (running === 0 && (unservedMs === null || unservedMs >= SILENCE_MS))
+  const isOut = isNearlyAllBad(availability) || (running === 0 && (unservedMs === null || unservedMs >= SILENCE_MS))
   if (!isOut && (availability === null || availability >= objective)) return { state: 'SERVING', reason: '' }
   return {
     state: isOut ? 'NOT SERVING' : 'DEGRADED',
@@ -89,7 +89,7 @@ export function stateOfServices(
       : down.length > 0
         ? say.servicesDown(share, [...down])
         : share
-  return { state: isOutage(availability) ? 'NOT SERVING' : 'DEGRADED', reason }
+  return { state: isNearlyAllBad(availability) ? 'NOT SERVING' : 'DEGRADED', reason }
 }
 
 const badShare = (availability: number | null): Message => say.badRequests(Math.ceil((1 - (availability ?? 1)) * 100))

@@ -6,7 +6,7 @@
 import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { SHED_FACTOR } from '@shared/plan/templates/drill-actions'
-import { BAD_REQUESTS_MIN } from '@shared/run/drills/outages'
+import { OUTAGE_REQUESTS_MIN } from '@shared/run/figures/impact'
 import { objectiveOf } from '@shared/run/figures/slo'
 import { binService, goodRatio } from '../bins'
 import type { Interval } from '../intervals'
@@ -54,7 +54,7 @@ export function damageOf(
     userSeconds: Math.round(bad.length + harmed.length + lost.length + turnedAway(run, plan, incident)),
     bad: bad.toSorted((a, b) => a.dueMs - b.dueMs),
     harmed,
-    isLasting: lastBad > tolerated && lastBad >= BAD_REQUESTS_MIN,
+    isLasting: lastBad > tolerated && lastBad >= OUTAGE_REQUESTS_MIN,
   }
 }
 

@@ -6,9 +6,10 @@ import { totalRatePerS } from '@shared/plan/load/loads'
 import type { Plan } from '@shared/plan/plan'
 import { isAdded } from '@shared/plan/templates/drill-actions'
 import { WATCHED_MS } from '@shared/run/drills/aftereffects'
-import { BAD_REQUESTS_MIN, SETTLED_MS } from '@shared/run/drills/outages'
+import { SETTLED_MS } from '@shared/run/drills/outages'
 import { earlyEndOf } from '@shared/run/drills/true-faults'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
+import { OUTAGE_REQUESTS_MIN } from '@shared/run/figures/impact'
 import type { ReportModel } from '@shared/run/report'
 import type { Damage } from './damage'
 
@@ -93,7 +94,7 @@ function beginningsOf({ bad, harmed }: Damage): number[] {
   return kinds.flatMap((own) => {
     const timesMs = own.map(({ dueMs }) => dueMs)
     // A stray failure neither begins anything nor ends the calm.
-    const dense = timesMs.filter((ms, i) => (timesMs[i + BAD_REQUESTS_MIN - 1] ?? Infinity) - ms <= SETTLED_MS)
+    const dense = timesMs.filter((ms, i) => (timesMs[i + OUTAGE_REQUESTS_MIN - 1] ?? Infinity) - ms <= SETTLED_MS)
     return dense.filter((ms, i) => ms - (dense[i - 1] ?? -Infinity) > SETTLED_MS)
   })
 }

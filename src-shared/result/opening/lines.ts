@@ -92,19 +92,13 @@ function ofLoad(report: LoadReport, facts: RunFacts): Message[] {
   return [...fullest, ...news.flatMap((one) => [sentences([...cause, one]), one])]
 }
 
-/** A rare request that was due once or twice during a fault shows no outage. */
-const OUTAGE_REQUESTS_MIN = 3
-
 /** Returns the outage of a named request during the main fault, or else the bad requests of the whole run. */
 function harmOf(report: LoadReport, { main }: RunFacts): [harm: Message, isOut: boolean] {
-  const out =
-    main?.requests.filter(
-      ({ availability, total, good }) => isOutage(availability) && total - good >= OUTAGE_REQUESTS_MIN,
-    ) ?? []
+  const out = main?.requests.filter(({ availability, total, good }) => isOutage(availability, total - good)) ?? []
   const [worst] = out.toSorted((a, b) => b.total - b.good - (a.total - a.good))
   if (worst) return [say.outage(worst.name, worst.total - worst.good, worst.total, out.length - 1), true]
   const [{ total }, bad] = [report.requests, countBad(report)]
-  return [bad > 0 ? say.bad(bad, total) : message.opening.users.noneFailed(total), isOutage(1 - bad / total)]
+  return [bad > 0 ? say.bad(bad, total) : message.opening.users.noneFailed(total), isOutage(1 - bad / total, bad)]
 }
 
 function damage({ lost_writes: lost, linearizable, checks = [] }: Report): Message[] {

@@ -15,14 +15,14 @@ export const roughly = (ms: number): string =>
 export const tenths = (ms: number): number => Math.round(ms / 100) * 100
 
 /** Returns for example "Crash on cache". */
-export function faultName({ fault, cause, nodes }: TrueFault): string {
+export function trueFaultName({ fault, cause, nodes }: TrueFault): string {
   const kind = cause === null ? fault : words.diagnosis.causes[cause]
   return nodes.length === 0 ? kind : drillWords.on(kind, grammar.and(nodes))
 }
 
 /** Returns the name of a fault, with a note if the game master has added it. */
 export const faultText = (fault: TrueFault): string =>
-  isAdded(fault.id) ? grammar.noted(faultName(fault), say.added) : faultName(fault)
+  isAdded(fault.id) ? grammar.noted(trueFaultName(fault), say.added) : trueFaultName(fault)
 
 /** Returns for example "Restart cache". */
 export const actionName = ({ action, node }: DrillLogEntry<'action'>): string =>

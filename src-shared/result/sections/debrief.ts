@@ -16,7 +16,7 @@ import {
   table,
   type RichText,
 } from '../document'
-import { faultName, roughly } from '../postmortem/words'
+import { roughly, trueFaultName } from '../postmortem/words'
 import { scoreTone } from '../runs'
 import { entryText } from '../words/drill-words'
 import { moment } from '../words/numbers'
@@ -101,7 +101,7 @@ function explanation({ truth, cause, remedy, lesson }: Debrief): Fact[] {
   const advice = [...written(say.remedy, remedy), ...written(say.lesson, lesson)]
   if (added.length === 0) return [...written(say.happened, cause), ...advice]
   const named = added.map((fault) =>
-    (fault.isFelt ? say.added.felt : say.added.unfelt)(faultName(fault), moment(fault.fromMs)),
+    (fault.isFelt ? say.added.felt : say.added.unfelt)(trueFaultName(fault), moment(fault.fromMs)),
   )
   const happened: Fact[] = [...written(say.added.planned, cause), [say.added.title, grammar.sentences(named)]]
   if (!added.some(({ isFelt }) => isFelt)) return [...happened, ...advice]

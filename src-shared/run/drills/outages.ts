@@ -1,4 +1,5 @@
 /** What was true for the users of a drill's service, and when. Times `*Ms` count from load start. */
+import { OUTAGE_REQUESTS_MIN } from '../figures/impact'
 import type { RequestCounts } from '../figures/request-counts'
 import { objectiveOf } from '../figures/slo'
 import type { ReportModel } from '../report'
@@ -30,8 +31,6 @@ export const isDrill = (model: ReportModel): model is DrillModel => model.drill 
 
 /** An outage is over when the objective has been met for this long. The same time is looked at for "now". */
 export const SETTLED_MS = 5_000
-/** Fewer bad requests are no outage. */
-export const BAD_REQUESTS_MIN = 3
 
 export const goodShare = ({ due, bad }: DueAndBad): number | null => (due === 0 ? null : 1 - bad / due)
 
@@ -133,7 +132,7 @@ export class ServiceHistory {
     const { signals, why, overMs } = this.model.drill
     const firstBadMs = signals.find(({ kind }) => kind === 'requests')?.atMs ?? -Infinity
     return found
-      .filter(({ bad }) => bad >= BAD_REQUESTS_MIN)
+      .filter(({ bad }) => bad >= OUTAGE_REQUESTS_MIN)
       .map(({ fromMs, toMs }) => ({
         fromMs: firstBadMs >= fromMs && firstBadMs < Math.min(toMs, fromMs + widthMs) ? firstBadMs : fromMs,
         toMs,

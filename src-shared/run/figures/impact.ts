@@ -57,7 +57,14 @@ export interface RequestImpact {
 }
 
 /** Whether nearly all requests were bad. A few good ones, such as cached answers, don't make that a degradation. */
-export const isOutage = (availability: number | null): boolean => availability !== null && availability <= 0.1
+export const isNearlyAllBad = (availability: number | null): boolean => availability !== null && availability <= 0.1
+
+/** Fewer bad requests are no outage. A rare request may be due only once or twice during a fault. */
+export const OUTAGE_REQUESTS_MIN = 3
+
+/** Whether nearly all requests were bad, and enough of them to tell. */
+export const isOutage = (availability: number | null, badRequests: number): boolean =>
+  isNearlyAllBad(availability) && badRequests >= OUTAGE_REQUESTS_MIN
 
 /** Whether all requests of a name were sent, and were good. */
 export const keptWorking = ({ availability, unsent }: RequestImpact): boolean => availability === 1 && !unsent
