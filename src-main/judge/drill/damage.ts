@@ -17,13 +17,19 @@ import type { Harm } from './harm'
 const SECOND_MS = 1_000
 /** The end of a drill is judged by this time before it. */
 export const ENDING_MS = 3_000
+/** Data is read every second, so a loss is taken to follow the last good reading within this time. */
+export const LOSS_WITHIN_MS = 3_000
 
 export interface Damage {
   userSeconds: number
   /** the bad answers that count. Both lists are in the order in which their requests were due */
   bad: Request[]
-  /** without those whose data was lost at an unknown time */
+  /** without those of `losses`. A request from before the incident counts as due when that began */
   harmed: { check: string; sinceMs: number; dueMs: number }[]
+  /** for each check that found stored data gone: the last time at which some of it was still there */
+  losses: { keptMs: number; requests: number }[]
+  /** the requests of all `losses` */
+  lost: number
   /** users were still affected at the end of the incident */
   isLasting: boolean
 }
@@ -37,24 +43,42 @@ export function damageOf(
 ): Damage {
   const requests = requestsIn(run.requests, incident)
   const bad = badOutsideObjective(requests, plan, good, incident)
-  // A user notices a double charge however well the others were served in that second.
-  const harmed = requests
-    .flatMap((request) => {
-      const own = harm.get(request)
-      return own && own.sinceMs !== null ? { check: own.check, sinceMs: own.sinceMs, dueMs: request.dueMs } : []
-    })
-    .sort((a, b) => a.dueMs - b.dueMs)
-  // An incident can also destroy what was stored before it.
-  const lost = [...harm].filter(([{ dueMs }, { sinceMs }]) => sinceMs === null && dueMs < incident.toMs)
+  const { harmed, losses } = harmIn(harm, incident)
+  const lost = losses.reduce((sum, loss) => sum + loss.requests, 0)
   const ending = { fromMs: Math.max(incident.fromMs, incident.toMs - ENDING_MS), toMs: incident.toMs }
   const lastHarmed = harmed.filter(({ sinceMs }) => sinceMs >= ending.fromMs)
   const lastBad = requestsIn(bad, ending).length + lastHarmed.length + turnedAway(run, plan, ending)
   const tolerated = (1 - objectiveOf(plan)) * requestsIn(requests, ending).length
   return {
-    userSeconds: Math.round(bad.length + harmed.length + lost.length + turnedAway(run, plan, incident)),
+    userSeconds: Math.round(bad.length + harmed.length + lost + turnedAway(run, plan, incident)),
     bad: bad.toSorted((a, b) => a.dueMs - b.dueMs),
     harmed,
+    losses,
+    lost,
     isLasting: lastBad > tolerated && lastBad >= OUTAGE_REQUESTS_MIN,
+  }
+}
+
+/**
+ * Returns the harm behind good answers. A user notices a double charge however well the others were served in that
+ * second. An incident can also destroy what was stored before it.
+ */
+function harmIn(harm: ReadonlyMap<Request, Harm>, incident: Interval): Pick<Damage, 'harmed' | 'losses'> {
+  const all = [...harm].flatMap(([{ dueMs }, own]) => (dueMs < incident.toMs ? { ...own, dueMs } : []))
+  const byCheck = [...Map.groupBy(all, ({ check }) => check).values()].map((own) => {
+    const keptMs = own.reduce((latest, one) => Math.max(latest, one.keptMs ?? -Infinity), -Infinity)
+    // What was stored just before a loss is gone before its first reading.
+    const others = own.flatMap(({ check, sinceMs, dueMs }) =>
+      sinceMs === null || (sinceMs >= keptMs && dueMs <= keptMs + LOSS_WITHIN_MS) ? [] : { check, sinceMs, dueMs },
+    )
+    return { others, loss: { keptMs, requests: own.length - others.length } }
+  })
+  return {
+    harmed: byCheck
+      .flatMap(({ others }) => others.filter(({ sinceMs }) => sinceMs >= incident.fromMs))
+      .map((one) => ({ ...one, dueMs: Math.max(one.dueMs, incident.fromMs) }))
+      .sort((a, b) => a.dueMs - b.dueMs),
+    losses: byCheck.map(({ loss }) => loss).filter(({ requests }) => requests > 0),
   }
 }
 

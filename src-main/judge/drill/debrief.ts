@@ -61,7 +61,9 @@ export function debriefOf(
   const scored = (damage: Damage, truth: readonly TruthRow[]) => {
     const isTooSoon = isDamaging && damage.userSeconds === 0 && incident.toMs < showsByMs
     const isUnfinished = (over?.why ?? 'trainee') === 'trainee' && (damage.isLasting || isTooSoon)
-    const felt = isHarmless ? truth : withFelt(truth, { damage, actionsMs, plan, model })
+    // Data that is lost while nobody acts refutes the reference.
+    const isOwnDoing = isHarmless && (actionsMs.length > 0 || damage.lost === 0)
+    const felt = isOwnDoing ? truth : withFelt(truth, { damage, actionsMs, plan, model })
     const known = {
       onsetMs,
       ...(isGameDay && { isGameDay }),
@@ -69,7 +71,12 @@ export function debriefOf(
       ...(!isEarly && { answers: answersOf(plan) }),
       signals: signalsOf(run, damage, report.alerts ?? [], diagnosis, incident),
       entries,
-      damage: { trainee: damage.userSeconds, reference, ...(isUnfinished && { isUnfinished }) },
+      damage: {
+        trainee: damage.userSeconds,
+        reference,
+        ...(damage.lost > 0 && { lost: damage.lost }),
+        ...(isUnfinished && { isUnfinished }),
+      },
     }
     return { ...known, parts: scoreOf(known, plan, diagnosis.incidents) }
   }

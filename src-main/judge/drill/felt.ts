@@ -11,7 +11,7 @@ import { earlyEndOf } from '@shared/run/drills/true-faults'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
 import { OUTAGE_REQUESTS_MIN } from '@shared/run/figures/impact'
 import type { ReportModel } from '@shared/run/report'
-import type { Damage } from './damage'
+import { type Damage, LOSS_WITHIN_MS } from './damage'
 
 /** Users notice more damage than an outage of this length. */
 const FELT_S = 1
@@ -38,7 +38,10 @@ export function withFelt(truth: readonly TruthRow[], context: Context): TruthRow
     return { ...fault, toMs: (applied && earlyEndOf(applied, model)?.atMs) ?? fault.toMs }
   })
   const suspected = suspectsOf(acting, context)
-  const felt = truth.some(({ id }) => isAdded(id)) ? separate(acting, suspected, context) : suspected
+  const felt = [
+    ...(truth.some(({ id }) => isAdded(id)) ? separate(acting, suspected, context) : suspected),
+    ...context.damage.losses.flatMap(({ keptMs }) => causesOfLoss(keptMs, acting, context)),
+  ]
   return truth.map((fault) => ({ ...fault, isFelt: felt.some(({ id }) => id === fault.id) }))
 }
 
@@ -51,10 +54,20 @@ const covers = ({ fromMs, toMs }: TruthRow, ms: number, aftermathMs = 0): boolea
 /** Returns the faults with an outage of their own, and those that were active when other damage began. */
 function suspectsOf(faults: readonly TruthRow[], context: Context): TruthRow[] {
   const { damage, plan } = context
-  const isUnexplained = isNoticed(damage.userSeconds, plan) && !faults.some(({ isFelt }) => isFelt)
+  const isUnexplained = isNoticed(damage.userSeconds - damage.lost, plan) && !faults.some(({ isFelt }) => isFelt)
   const harm = damage.harmed.find(({ dueMs }) => !isNearAction(dueMs, context))
   const beginningsMs = [isUnexplained ? damage.bad[0]?.dueMs : undefined, harm?.dueMs].filter((ms) => ms !== undefined)
   return faults.filter((fault) => fault.isFelt || beginningsMs.some((ms) => covers(fault, ms)))
+}
+
+/**
+ * Returns the faults that began when data was last seen. Otherwise an action of that time has lost it, or else a fault
+ * that acted then or later.
+ */
+function causesOfLoss(keptMs: number, faults: readonly TruthRow[], context: Context): TruthRow[] {
+  const begun = faults.filter(({ fromMs }) => Math.abs(fromMs - keptMs) <= LOSS_WITHIN_MS)
+  if (begun.length > 0 || isNearAction(keptMs, context)) return begun
+  return faults.filter(({ toMs }) => toMs >= keptMs)
 }
 
 /**

@@ -12,6 +12,8 @@ export interface Harm {
   check: string
   /** when the request was due; for work that is missing, when its time was up; null = its data was lost at some later time */
   sinceMs: number | null
+  /** of data that was lost: it was still there at this time */
+  keptMs?: number
 }
 
 /** Returns the harm of each such request. Work that still had time at `untilMs` is not missing. */
@@ -31,7 +33,7 @@ export function harmOf(
       const harmed = check.kind === 'one-call' ? byCalls(check, run, answered) : byReadings(check, run, answered)
       return harmed
         .filter(({ sinceMs }) => sinceMs === null || sinceMs <= untilMs)
-        .map(({ request, sinceMs }) => [request, { check: check.name, sinceMs }] as const)
+        .map(({ request, ...harm }) => [request, { check: check.name, ...harm }] as const)
     }),
   )
 }
@@ -43,10 +45,7 @@ export const patienceMsOf = (plan: Plan): number =>
 const writtenChecks = ({ workload }: Plan): PlanCheck[] =>
   (workload.checks ?? []).filter(({ each, isImplied }) => each !== undefined && !isImplied)
 
-interface Harmed {
-  request: Request
-  sinceMs: Harm['sinceMs']
-}
+type Harmed = Omit<Harm, 'check'> & { request: Request }
 
 function byReadings(check: PlanCheck, { readings }: TimedRun, answered: readonly Request[]): Harmed[] {
   const byTimes = new Map(answered.map((request) => [`${request.sentMs} ${request.settledMs}`, request]))
@@ -54,9 +53,10 @@ function byReadings(check: PlanCheck, { readings }: TimedRun, answered: readonly
     if (reading.name !== check.name || reading.found !== 'fails') return []
     const request = byTimes.get(`${reading.request!.startNs / 1e6} ${reading.request!.settledNs / 1e6}`)
     if (!request) return []
-    if (reading.isRepeated) return isViolation(reading, check) ? { request, sinceMs: null } : []
+    const readMs = request.settledMs + check.withinMs
+    if (reading.isRepeated) return isViolation(reading, check) ? { request, sinceMs: null, keptMs: readMs } : []
     if (check.kind === 'one-row' || reading.isDoubled) return { request, sinceMs: request.dueMs }
-    return isViolation(reading, check) ? { request, sinceMs: request.settledMs + check.withinMs } : []
+    return isViolation(reading, check) ? { request, sinceMs: readMs } : []
   })
 }
 

@@ -24,6 +24,11 @@ export const debriefs = {
   early: 'You ended the drill before anything could happen, so it doesn’t count.',
   calm: 'No action was needed: users noticed nothing.',
   harmed: 'No action was needed, and what you did affected users.',
+  lost: {
+    title: 'Lost data',
+    requests: (n: number) => `The data of ${plural(n, 'request')} was stored and then lost. No graph shows this.`,
+    untraced: 'Stored data was lost, but the loss was not traced to a fault.',
+  },
   felt: (cause: string, where: string, at: string) => `${cause}${where === '' ? '' : ` on ${where}`} since ${at}.`,
   unknownCause: 'An unusual fault',
   over: {

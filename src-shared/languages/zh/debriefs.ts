@@ -19,6 +19,11 @@ export const debriefs: typeof en.debriefs = {
   early: '还没等到事情发生，你就结束了演练，因此不计分。',
   calm: '本来就不用处理：用户没有受到影响。',
   harmed: '本来不用处理，但你的操作影响了用户。',
+  lost: {
+    title: '数据丢失',
+    requests: (n) => `${n.toLocaleString('en')} 个请求的数据在保存之后丢失了，监控图上看不出来。`,
+    untraced: '已保存的数据丢失了，但无法归因于某个故障。',
+  },
   felt: (cause, where, at) => `${at} 起，${where === '' ? '' : `${where} `}出现${cause}。`,
   unknownCause: '少见的故障',
   over: {

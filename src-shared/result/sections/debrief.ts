@@ -36,15 +36,8 @@ export function debrief(model: ReportModel): Section | null {
   const fromMs = Math.min(...planned.map((fault) => fault.fromMs))
   const problems = answer && planned.length > 0 ? [{ ...answer, fromMs }, ...added] : felt
   const told = problems.map((one) => say.felt(causeText(one.cause), grammar.and(one.nodes), moment(one.fromMs)))
-  const happened =
-    felt.length === 0
-      ? drill.damage.trainee > 0 && drill.entries.some(({ what }) => what === 'action')
-        ? say.harmed
-        : drill.damage.isUnfinished
-          ? say.notYetFelt
-          : say.calm
-      : grammar.sentences(told)
-  const known = drill.void?.kind === 'early' ? [] : [...explanation(drill), ...recovery(model)]
+  const happened = felt.length === 0 ? withoutFelt(drill) : grammar.sentences(told)
+  const known = drill.void?.kind === 'early' ? [] : [...explanation(drill), ...loss(drill), ...recovery(model)]
   const figures = parts.map(({ part, earned, of }): Figure => ({
     name: say.parts[part],
     quantity: 'count',
@@ -92,6 +85,13 @@ export function debrief(model: ReportModel): Section | null {
   ])
 }
 
+/** Says what happened if no damage was traced to a fault. */
+function withoutFelt({ damage: { trainee, lost, isUnfinished }, entries }: Debrief): string {
+  if (trainee > 0 && entries.some(({ what }) => what === 'action')) return say.harmed
+  if (lost !== undefined) return say.lost.untraced
+  return isUnfinished ? say.notYetFelt : say.calm
+}
+
 type Fact = readonly [name: string, text: string]
 
 /** The author's texts are about the planned faults. If users felt only added ones, the author's advice is wrong. */
@@ -113,6 +113,9 @@ function explanation({ truth, cause, remedy, lesson }: Debrief): Fact[] {
     ...(isPlannedFelt ? written(say.lesson, lesson) : []),
   ]
 }
+
+const loss = ({ damage: { lost } }: Debrief): Fact[] =>
+  lost === undefined ? [] : [[say.lost.title, say.lost.requests(lost)]]
 
 function recovery(model: DrillModel): Fact[] {
   const { impact, recoveryMs } = new ServiceHistory(model)

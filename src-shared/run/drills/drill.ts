@@ -250,6 +250,8 @@ export interface Debrief {
   damage: {
     trainee: number
     reference: DrillReference | null
+    /** the requests whose data was stored, and lost later; absent = none */
+    lost?: number
     /** present if the trainee ended the drill while users were affected, or before that could show */
     isUnfinished?: true
   }

@@ -30,13 +30,15 @@ interface Day {
   failing?: [fromMs: number, toMs: number][]
   /** in these times, orders are confirmed but not charged */
   unpaid?: [fromMs: number, toMs: number][]
+  /** the store loses all of its charges then */
+  lostAtMs?: number
   events?: RunEvent[]
   story?: string
   why?: 'held' | 'master'
 }
 
 /** Plays in the bookshop, with 100 orders a second. The faults phase begins at 20 s, and the incident ends at 130 s. */
-function play({ faults, failing = [], unpaid = [], events = [], story = '', why = 'master' }: Day) {
+function play({ faults, failing = [], unpaid = [], lostAtMs = -Infinity, events = [], story = '', why = 'master' }: Day) {
   const written = planWith(
     faults.map(({ text, target }) => `fault: ${text}, target: "${target}"`),
     story,
@@ -46,10 +48,12 @@ function play({ faults, failing = [], unpaid = [], events = [], story = '', why 
   const plan = { ...written, timeline, phases: { ...written.phases, faultsMs: 125_000, recoveryMs: 5_000 } }
   const isIn = (spans: [number, number][], ms: number) => spans.some(([from, to]) => ms >= from && ms < to)
   const operations = load((_, ms) => ({ op: 'order', ...(isIn(failing, ms) && REFUSED) }), TOTAL_MS)
+  const { withinMs } = plan.workload.checks!.find(({ name }) => name === 'charged-once')!
   const readings = operations
-    .filter(({ start_ns }) => isIn(unpaid, start_ns / 1e6))
+    .filter(({ start_ns }) => isIn(unpaid, start_ns / 1e6) || start_ns / 1e6 < lostAtMs)
     .map(({ start_ns: startNs, settled_ns: settledNs }) => ({
       ...({ name: 'charged-once', atNs: 0, waitedMs: 4_000, found: 'fails', why: 'no', isDuringLoad: true } as const),
+      ...(settledNs / 1e6 + withinMs < lostAtMs && { isRepeated: true as const }),
       request: { label: '', outcome: 'ok' as const, startNs, settledNs },
     }))
   const begun = { what: 'begun', drill: 'd', service: 'Shop', level: 1, onsetMs: 20_000, reference: null } as const
@@ -172,6 +176,47 @@ describe('a harmless scenario', () => {
     const [early, earlyAct] = restarts('catalog2', 60_000)
     const { draft } = play({ ...unpaid, faults: [REPLICA, early, FROZEN], events: [earlyAct] })
     expect(draft.unhelpful).toContain('Requests met the objective before “Restart catalog2” (at 60 s), and for 10 s')
+  })
+})
+
+describe('stored data that is lost without a failed request', () => {
+  const story = 'remedy: Declare no incident.'
+  const WIPED: Applied = { id: 'added-crash-1', text: 'crash', target: 'payments', fromMs: 70_000, toMs: 72_000 }
+  const events = [entry(80_000, { what: 'declared' }), suspecting(['crash', 'payments'])]
+
+  it('is the damage of the fault that began then, and of no other', () => {
+    const { felt, points, debrief, draft } = play({ faults: [REPLICA, WIPED], lostAtMs: 70_000, story, events })
+    expect([felt, points]).toMatchObject([[WIPED.id], { declare: 20, diagnosis: 30 }])
+    expect(debrief).not.toMatch(/noticed nothing|Declare no incident/)
+    expect(debrief).toContain('The data of 7,000 requests was stored and then lost.')
+    expect(draft.summary).toMatch(/“charged-once” found .* violations/)
+    expect(draft.causes).toMatch(/^- Crash on payments[^.]*\n- Crash on catalog2, from 20 s\. No damage/)
+  })
+
+  it('is an incident if a planned fault has destroyed only what was stored before it', () => {
+    const { felt, points, debrief } = play({ faults: [CACHE], lostAtMs: 20_000 })
+    expect([felt, points['declare']]).toEqual([['host'], 0])
+    expect(debrief).not.toContain('noticed nothing')
+  })
+
+  it('is not reported if the same faults lose nothing', () => {
+    const { felt, debrief } = play({ faults: [REPLICA, WIPED], story, events })
+    expect(felt).toEqual([])
+    expect(debrief).toMatch(/users noticed nothing.*Declare no incident/s)
+    expect(debrief).not.toContain('Lost data')
+  })
+
+  it('is the players’ doing if it followed their restart', () => {
+    const [restart, acted] = restarts('payments', 90_000)
+    const { felt, debrief } = play({ faults: [REPLICA, restart], lostAtMs: 90_000, events: [acted] })
+    expect(felt).toEqual([])
+    expect(debrief).toMatch(/what you did affected users.*9,000 requests/s)
+  })
+
+  it('is not blamed on a fault that had ended, but is still reported', () => {
+    const { felt, debrief } = play({ faults: [{ ...REPLICA, toMs: 30_000 }], lostAtMs: 90_000 })
+    expect(felt).toEqual([])
+    expect(debrief).toContain('Stored data was lost, but the loss was not traced to a fault.')
   })
 })
 
