@@ -2,6 +2,7 @@
 import type { Plan } from '@shared/plan/plan'
 import { onsetMsOf } from '@shared/plan/templates/drill'
 import { phaseTimes } from '@shared/plan/time/phases'
+import { SETTLED_MS } from '@shared/run/drills/outages'
 import { objectiveOf } from '@shared/run/figures/slo'
 
 /** A single slow request is no incident: the mean over this time counts. */
@@ -40,7 +41,8 @@ export class IncidentWatch {
     this.readings.push({ atMs: nowMs, good })
     if (this.begunMs === null && this.meanOver(FELT_MS) < this.objective) this.begunMs = nowMs
     const heldMs = isDeclared ? HELD_MS : UNDECLARED_HELD_MS
-    return this.hasHeldFor(heldMs) ? 'held' : null
+    // The result takes this for a recovery, and a long mean can hide an outage that has just begun.
+    return this.hasHeldFor(heldMs) && this.hasHeldFor(SETTLED_MS) ? 'held' : null
   }
 
   /** Whether users were affected, and no longer are. */

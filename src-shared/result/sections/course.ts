@@ -140,7 +140,7 @@ function told(story: Story, all: readonly Story[], model: ReportModel): Block[] 
     ...eventSteps(story, model),
     ...requestSteps(story),
     ...lines.map((line): Step => [line.atMs, quoted(line)]),
-    ...endSteps(result),
+    ...endSteps(result, model),
   ]
   return [
     paragraph([strong(say.began(name, moment(facts.fromMs))), ` ${grammar.sentences(sentences)}`]),
@@ -198,11 +198,13 @@ function eventSteps(span: FaultSpan, { timeline }: ReportModel): Step[] {
   return [...Map.groupBy(turns, ({ kind }) => kind).values()].map(([first]) => first!.step)
 }
 
-function endSteps({ undone_ms, onset_ms, restored_ms, censored_at_ms }: FaultResult): Step[] {
+/** An action cuts the analysis of a drill's fault short, so only its debrief tells the recovery. */
+function endSteps({ undone_ms, onset_ms, restored_ms, censored_at_ms }: FaultResult, { drill }: ReportModel): Step[] {
+  const hasRecovery = onset_ms !== null && !drill
   const steps: [number | null, string][] = [
     [undone_ms, say.undone],
-    [onset_ms === null ? null : restored_ms, say.restored],
-    [onset_ms === null || restored_ms !== null ? null : censored_at_ms, say.notRestored],
+    [hasRecovery ? restored_ms : null, say.restored],
+    [hasRecovery && restored_ms === null ? censored_at_ms : null, say.notRestored],
   ]
   return steps.filter((step): step is [number, string] => typeof step[0] === 'number')
 }

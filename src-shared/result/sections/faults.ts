@@ -171,7 +171,7 @@ export function faultDetails(model: ReportModel): Section | null {
       )
 }
 
-function detailsOf(fault: FaultRecord, { report, timeline }: ReportModel): Details {
+function detailsOf(fault: FaultRecord, { report, timeline, drill }: ReportModel): Details {
   const result = report.faults.find(({ id }) => id === fault.id)
   const nodes = fault.targets.map(({ name, role }) => (role === null ? name : `${name} (${role})`)).join(', ')
   const events = logLines(timeline.log).filter(({ source }) => source === fault.id)
@@ -191,7 +191,7 @@ function detailsOf(fault: FaultRecord, { report, timeline }: ReportModel): Detai
         [say.effect, fault.not_shown ? translated(fault.not_shown) : say.confirmed],
       ]),
       fault.caution !== null && note(translated(fault.caution)),
-      ...(result && result.effective_ms !== null ? anatomy(result, report) : []),
+      ...(result && result.effective_ms !== null && !drill ? anatomy(result, report) : []),
       fault.moments.length > 0 && stages(fault),
       ...calls(say.calls, fault.calls.map(translated)),
       ...calls(say.undo, fault.undo.map(translated)),

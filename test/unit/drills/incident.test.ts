@@ -41,6 +41,12 @@ it('is not over at once if a few requests fail after a long good time', () => {
   expect(atS).toBeGreaterThanOrEqual(105)
 })
 
+it('is not over while requests fail again, although their long mean meets the objective', () => {
+  const [atS, why] = play((s) => (s > 20 && s < 60 ? 0.3 : s > 82 && s < 86 ? 0.95 : 1), 30)
+  expect(why).toBe('held')
+  expect(atS).toBeGreaterThan(89)
+})
+
 it.each([
   ['nobody fixes it', (s: number) => (s > 20 ? 0.3 : 1)],
   ['nothing happens', () => 1],

@@ -106,7 +106,7 @@ describe('the time to recovery', () => {
     const { model, debrief, draft } = play({ ...day, why: 'held' })
     expect(figuresOf(model)).toMatchObject({ recovery: 'restored', recovery_ms: 48_000 })
     expect(debrief).toContain('Time to recovery: 48 s')
-    expect(debrief).not.toMatch(/not restored|longest recovery/i)
+    expect(debrief).not.toMatch(/not restored|longest recovery|without a confirmed recovery|not by /i)
     expect(draft.summary).toContain('The service recovered 48 s after the first sign.')
     expect(gameDayResultOf(model).recovered_ms).toBe(48_000)
   })
