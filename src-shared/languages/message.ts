@@ -21,3 +21,7 @@ type Known<Part, Id> = Id extends keyof Part
 /** Whether a text is the message with this id. Code asks this, and never reads the words. */
 export const isAbout = <Id extends string>(text: Text, id: Id & NoInfer<Known<typeof english, Id>>): boolean =>
   isMessage(text) && text.$message === id
+
+/** Returns the texts that `grammar.sentences` has joined. Any other text stays whole. */
+export const splitSentences = (text: Text): readonly Text[] =>
+  isMessage(text) && isAbout(text, 'grammar.sentences') ? (text.values[0] as Text[]) : [text]

@@ -1,5 +1,6 @@
 /** Describes the comparison of values for a timeout as a document. */
 import { configurationWords, grammar, texts, words } from '../../languages'
+import { splitSentences } from '../../languages/message'
 import { translated } from '../../languages/translated'
 import { type ComparedValue, LOST_MAX, type ValuesResult } from '../../run/studies/value-comparison'
 import { P99_TO_MEDIAN } from '../../timeouts/slow-answers'
@@ -10,7 +11,7 @@ import { duration } from '../words/numbers'
 import { drawn, firstPage } from './first-page'
 
 const say = texts.timeoutValues.document
-const { answers, percent, plot } = texts.timeoutValues
+const { percent, plot } = texts.timeoutValues
 const { questions, sections } = configurationWords
 
 const TONES: Record<ValuesResult['recommendation']['answer'], Tone> = {
@@ -27,19 +28,17 @@ export function describeValues(result: ValuesResult): Document {
   const best = configurations.find(({ name }) => name === recommendation.name)
   const costs = configurations.flatMap((one) => one.costs ?? [])
   const isChange = answer === 'change'
-  // The stored answer begins with the sentence about the best value, and goes on about the others.
-  const answered = translated(recommendation.sentence)
-  const lead = best?.costs && answers.best(best.value_ms, best.costs.lost, best.costs.waited_ms)
-  const [opening, rest] =
-    lead && answered.startsWith(lead) ? [lead, answered.slice(lead.length).trim()] : [answered, '']
+  // If a value is recommended, the first sentence is about it, and the rest is about the others.
+  const sentences = splitSentences(recommendation.sentence).map(translated)
+  const [opening, rest] = best ? [sentences.slice(0, 1), sentences.slice(1)] : [sentences, []]
   const first = firstPage(
     {
       tone: result.valid ? TONES[answer] : 'invalid',
       headline: result.valid
         ? say.headline(answer, setting.name, best?.value_ms ?? 0)
         : configurationWords.headlines.invalid,
-      sentences: [opening],
-      story: [say.story(texts.timeouts.callOn(call, link), latencyMs), ...(rest === '' ? [] : [rest])],
+      sentences: [grammar.sentences(opening)],
+      story: [say.story(texts.timeouts.callOn(call, link), latencyMs), ...rest],
       next: [
         isChange ? editText(setting, best!.value) : say.next(answer, range.is_empty ? null : rangeText(range)),
         ...(isChange && result.also_sets.length > 0 ? [say.alsoSets(result.also_sets)] : []),

@@ -1,7 +1,10 @@
 /** From a measured timeout to a better value: its range, its place in the user's files, and the choice among values. */
 import { describe, expect, it } from 'vitest'
 import { placeOfValue } from '@shared/descriptions/value-place'
+import { message } from '@shared/languages/message'
+import { packed, type Text, unpacked } from '@shared/languages/text'
 import { inOwnForm, proposedMs, valuesToCompare } from '@shared/plan/timeout-values'
+import { describeValues } from '@shared/result/studies/timeout-values'
 import { reasonsFor } from '@shared/result/timeouts/advice'
 import type { ValueCosts, ValuesQuestion } from '@shared/run/studies/value-comparison'
 import { rangeOf } from '@shared/timeouts/range'
@@ -189,6 +192,21 @@ describe('the choice among values', () => {
     const said = expect.stringContaining('inconclusive: 400 ms lost 5 %')
     expect(choose({ 200: { lost: 0.01 }, 400: { lost: 0.05 }, 1_000: {} })).toEqual(['open', null, said])
     expect(choose({ 400: {}, 1_000: { lost: 0.0001 } })[0]).toBe('change')
+  })
+
+  it('opens a stored result with the best value, in whatever words it was stored', () => {
+    const opened = (sentence: Text) => {
+      const result = {
+        ...{ title: '', invalid: [], valid: true, seconds: 1, also_sets: [], latency_ms: 200, call: 'GET /' },
+        ...{ link: INNER, setting: variable('400', 400), range: range({ latencyMs: 200 }) },
+        configurations: [{ name: '400', value_ms: 400, runs: [], costs: { lost: 0, hidden: 0, waited_ms: 400 } }],
+        recommendation: { answer: 'keep', name: '400', sentence },
+      }
+      const { blocks } = describeValues(unpacked(packed(result)) as never).parts[0]!.sections[0]!
+      return [blocks.find((block) => block.kind === 'verdict')!.sentence, JSON.stringify(blocks).includes('Too long.')]
+    }
+    expect(opened(message.grammar.sentences(['Earlier words.', 'Too long.']))).toEqual(['Earlier words.', true])
+    expect(opened('Plain text. Too long.')).toEqual(['Plain text. Too long.', true])
   })
 
   it('names none if the service ignores them', () => {
