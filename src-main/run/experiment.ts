@@ -345,21 +345,23 @@ export class Experiment {
     }
   }
 
-  /**
-   * Undoes all faults and ends the load, at the same time: requests in flight settle sooner without faults. Only a drill
-   * that was played to its end first reads its data again.
-   */
-  async breakOff(): Promise<void> {
-    const { halt, recorder, source } = this.context
+  /** Reads the checks again that were read during the load, unless the run was cut off. Faults are still in force. */
+  async readAgain(): Promise<void> {
     const watched = this.toRead?.watched
+    if (!watched || (this.context.halt.reason?.end ?? 'COMPLETED') !== 'COMPLETED') return
     this.monitor?.stop()
-    const undo = () => endTogether(source.faults.map(({ active }) => active))
-    const isPlayed = watched && (halt.reason?.end ?? 'COMPLETED') === 'COMPLETED'
-    const read = isPlayed ? this.finishLoad().then(() => watched.readAgain()) : null
-    const undone = read ? read.then(undo, undo) : undo()
+    await this.finishLoad()
+    await watched.readAgain()
+  }
+
+  /** Undoes all faults and ends the load, at the same time: requests in flight settle sooner without faults. */
+  async breakOff(): Promise<void> {
+    const { recorder, source } = this.context
+    this.monitor?.stop()
+    const undone = endTogether(source.faults.map(({ active }) => active))
     if (source.loadStartNs !== null)
-      await (read ?? this.finishLoad()).finally(async () =>
-        recorder.add('readings', (await watched?.finish(undone)) ?? []),
+      await this.finishLoad().finally(async () =>
+        recorder.add('readings', (await this.toRead?.watched?.finish(undone)) ?? []),
       )
     await undone
   }
