@@ -2,6 +2,7 @@
  * Determines the times of every planned fault: requested → effective → suspected → campaign → elected → first commit →
  * restored.
  */
+import type { NamedFault } from '@shared/result/words/fault-name'
 import { message } from '@shared/languages/message'
 import type { Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
@@ -161,16 +162,16 @@ export function inForce(result: FaultResult, endMs: number): Interval | null {
 }
 
 /** The time from a fault's request to its undo. The fault may act in it, even if no effect was seen. */
-export type Injection = Interval & { id: string }
+export type Injection = Interval & NamedFault
 
 /** Returns the faults that were requested, oldest first. One that was never undone lasts until `endMs`. */
 export const listInjections = (
-  faults: readonly Pick<FaultResult, 'id' | 'requested_ms' | 'undone_ms'>[],
+  faults: readonly (NamedFault & Pick<FaultResult, 'requested_ms' | 'undone_ms'>)[],
   endMs = Infinity,
 ): Injection[] =>
   faults
-    .flatMap(({ id, requested_ms: fromMs, undone_ms }) =>
-      fromMs === null ? [] : { id, fromMs, toMs: undone_ms ?? endMs },
+    .flatMap(({ requested_ms: fromMs, undone_ms, ...named }) =>
+      fromMs === null ? [] : { ...named, fromMs, toMs: undone_ms ?? endMs },
     )
     .sort((a, b) => a.fromMs - b.fromMs)
 

@@ -231,7 +231,11 @@ export class Run {
       { ...(!calibration && { shows: say.steps.calibrate }), do: () => experiment.calibrate(calibration) },
       {
         do: () => experiment.startLoad(),
-        undo: () => [{ act: () => experiment.readAgain() }, { act: () => experiment.breakOff() }, ...faultChecks(cluster)],
+        undo: () => [
+          { act: () => experiment.readAgain() },
+          { act: () => experiment.breakOff() },
+          ...faultChecks(cluster),
+        ],
       },
       { do: () => experiment.performPhases() },
       { shows: say.steps.awaitResponses, do: () => experiment.finishLoad() },

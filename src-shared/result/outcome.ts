@@ -26,7 +26,7 @@ import { type Figure, type Tone, toneSigns } from './document'
 import { countBad, findSlowestMs } from './facts/facts'
 import { isOfEntry } from './facts/faults'
 import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
-import { faultInSentence, faultName } from './words/fault-name'
+import { faultInSentence, faultInWords } from './words/fault-name'
 import { searchFigures } from './sections/call-by-call'
 import {
   conclusiveTimeouts,
@@ -201,15 +201,17 @@ export function withoutEffect(faults: readonly FaultResult[]): Message[] {
   const found = faults.filter(({ not_shown }) => not_shown !== undefined)
   const named = found
     .slice(0, NAMED_MAX)
-    .map(({ id, fault, not_shown, unexercised }) =>
-      (unexercised ? message.exercise.ofFault : tell.noEffect)(faultName(id, fault), not_shown!),
+    .map(({ id, not_shown, unexercised }) =>
+      (unexercised ? message.exercise.ofFault : tell.noEffect)(faultInWords(id, faults), not_shown!),
     )
   return found.length <= NAMED_MAX ? named : [...named, tell.noEffectEither(found.length - NAMED_MAX)]
 }
 
 function alreadyBad(faults: readonly FaultResult[]): Message[] {
   return faults
-    .flatMap(({ id, good_before: good }) => (good === undefined ? [] : [tell.badBefore(id, good)]))
+    .flatMap(({ id, good_before: good }) =>
+      good === undefined ? [] : [tell.badBefore(faultInSentence(id, faults), good)],
+    )
     .slice(0, NAMED_MAX)
 }
 

@@ -34,7 +34,7 @@ test('a result says why orders failed, and its player and its film show the line
 
   await page.getByRole('button', { name: 'Why?' }).click()
   const story = page.locator('[data-id="course"]')
-  await expect(story).toContainText('outage (crash on payments) took effect')
+  await expect(story).toContainText('The crash of payments took effect')
   await expect(story).toContainText(/requests then failed or took too long: order \(\d+\)/)
   await shoot(page, 'viewer-story')
   await story

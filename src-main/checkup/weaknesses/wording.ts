@@ -2,6 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { RequestImpact } from '@shared/run/figures/impact'
+import { faultInSentence } from '@shared/result/words/fault-name'
 import { closingReasons, closingsOf } from '@shared/run/figures/interventions'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { judgedFault } from '../judged'
@@ -73,7 +74,9 @@ const UNEXPECTED_CLOSINGS = closingReasons.filter((reason) => reason !== 'fault'
 
 /** Says which connections the lab has closed where the real fault might not have. */
 export const closedByLab = ({ experiment, report }: Pick<Case, 'experiment' | 'report'>): Message[] =>
-  experiment.entries.every(({ keys }) => keys.fault === 'crash') ? [] : closingsOf(report, UNEXPECTED_CLOSINGS)
+  experiment.entries.every(({ keys }) => keys.fault === 'crash')
+    ? []
+    : closingsOf(report, (id) => faultInSentence(id, report.faults), UNEXPECTED_CLOSINGS)
 
 /** Returns a sentence that says which experiment the next ones are about. */
 export const situationOf = ({ experiment }: Pick<Case, 'experiment'>): Message => say.situation(experiment.name)

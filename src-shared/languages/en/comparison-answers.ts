@@ -1,8 +1,6 @@
 /** The first page of comparisons: who won, what was broken, what users noticed, and what to do. */
 import type { Situation } from '../../vocabulary/studies'
-import { listed, plural } from './grammar'
-
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+import { capital, listed, plural } from './grammar'
 
 const situations: Record<Situation, string> = {
   dead: 'a dependency that never answers',
@@ -72,7 +70,7 @@ export const comparisonAnswers = {
     `The price: the ${figure} was ${own}, against ${other} with ${rival}.`,
   untested: (missing: Situation[]) => `Not tested: ${missing.map((one) => situations[one]).join(', and ')}.`,
   unfelt: (situation: Situation, faults: string[]) =>
-    `Not tested: ${situations[situation]}, because ${theFaults(faults)} had no visible effect on requests.`,
+    `Not tested: ${situations[situation]}, because ${listed(faults)} had no visible effect on requests.`,
   otherTests: (paths: string[]) =>
     `The configurations differ in ${listed(paths)}, so one may just have had the easier test.`,
   tooEarly: 'Too few runs have ended to compare anything.',

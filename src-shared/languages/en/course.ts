@@ -1,10 +1,10 @@
 /** The story of each fault of a run, and what a result says about its logs. */
-import { listed, plural } from './grammar'
+import { capital, listed, plural } from './grammar'
 
 export const course = {
   title: 'What the faults did',
   columns: { time: 'Time', what: 'What happened' },
-  began: (fault: string, time: string) => `${fault} took effect at ${time}.`,
+  began: (fault: string, time: string) => `${capital(fault)} took effect at ${time}.`,
   together: (faults: readonly string[]) => `It overlapped with ${listed(faults)}, so the effects can’t be told apart.`,
   badBefore: 'Requests were already failing before it.',
   /** @param names of the requests, each with its number */
@@ -21,16 +21,16 @@ export const course = {
     requests === 1
       ? `One ${request} request ended: `
       : `The first of ${requests.toLocaleString('en')} ${request} requests ended: `,
-  tookEffect: (fault: string) => `${fault} took effect`,
+  tookEffect: (fault: string) => `${capital(fault)} took effect`,
   onset: 'Requests began to fail',
   undone: 'The fault was undone',
   restored: 'Service was restored',
   notRestored: 'The observation ended without a confirmed recovery',
-  unconfirmed: (fault: string) => `${fault} has no confirmed effect.`,
+  unconfirmed: (fault: string) => `${capital(fault)} has no confirmed effect.`,
   more: (faults: number) =>
     `${plural(faults, 'further fault')} had no more bad requests than these. The table of faults lists all of them.`,
   note: 'All of this was recorded, and is in the order of time. That alone doesn’t prove a cause. A log line is quoted only if its process wrote none like it under load before the first fault, nor just before this one.',
-  summary: (fault: string, requests: number) => `${fault}: ${plural(requests, 'bad request')}`,
+  summary: (fault: string, requests: number) => `${capital(fault)}: ${plural(requests, 'bad request')}`,
   harmless: 'No request failed during a fault',
   withoutCounts: (faults: number) => `${plural(faults, 'fault')}, step by step`,
   reasons: { wrongValue: 'wrong value', other: 'other reasons' },

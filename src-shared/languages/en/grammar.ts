@@ -5,6 +5,8 @@ import { listsIn } from '../lists'
 export const plural = (n: number, one: string, many = `${one}s`): string =>
   `${n.toLocaleString('en')} ${n === 1 ? one : many}`
 
+export const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
 /** British English has no comma before "and". */
 export const listed = listsIn('en-GB')
 

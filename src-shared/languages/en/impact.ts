@@ -9,6 +9,7 @@ export const impact = {
   noFault: 'baseline',
   unsent: (requests: string) => `${requests} not sent`,
   notConfirmed: '(no confirmed effect)',
+  in: (fault: string, sentence: string) => `During ${fault}: ${sentence}`,
   together: (faults: readonly string[]) => `(with ${listed(faults)})`,
   failedWith: (request: string, error: string) => `${request} failed with “${error}”`,
   badBefore: '(failing before)',

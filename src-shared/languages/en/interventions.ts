@@ -1,5 +1,5 @@
 /** Processes that the lab has killed, connections that it has closed, and the fault `dead-connections`. */
-import { listed, plural } from './grammar'
+import { capital, listed, plural } from './grammar'
 import { duration } from './numbers'
 
 type Killed = (fault: string, nodes: readonly string[], afterMs: number, signal: string) => string
@@ -15,7 +15,8 @@ const killed: Record<'grace' | 'run-end' | 'suspended', Killed> = {
 
 export const interventions = {
   killed,
-  skipped: (fault: string, nodes: readonly string[]) => `${fault} ended before it had stopped ${listed(nodes)}.`,
+  skipped: (fault: string, nodes: readonly string[]) =>
+    `${capital(fault)} ended before it had stopped ${listed(nodes)}.`,
   closed: {
     drop: (connections: number, links: readonly string[]) =>
       `When the drop ended, Faultline closed ${plural(connections, 'connection')} on ${listed(links)}. After a real failover, no close or reset may tell the caller to reconnect. To test that, use the fault dead-connections.`,

@@ -1,5 +1,5 @@
 /** How a result opens: what happened, which expectations were not met, and what to do. */
-import { listed, plural } from './grammar'
+import { capital, listed, plural } from './grammar'
 import { duration } from './numbers'
 
 const RELATIONS = {
@@ -14,7 +14,6 @@ const RELATIONS = {
 const some = (bad: number, all: number, name = ''): string =>
   `${bad === all && all > 1 ? 'all' : `${bad.toLocaleString('en')} of`} ${plural(all, `${name && `${name} `}request`)}`
 const were = (count: number): string => (count === 1 ? 'was' : 'were')
-const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 export const opening = {
   noFault: 'No fault was injected.',
@@ -40,7 +39,7 @@ export const opening = {
     unanswered: (open: number, all: number) => `${open} of ${plural(all, 'expectation')} could not be judged.`,
     noConclusion: 'The run allows no conclusion.',
     missed: (missed: number, all: number) => `${missed} of ${plural(all, 'expectation')} ${were(missed)} not met.`,
-    bad: (bad: number, all: number) => `${capitalized(some(bad, all))} failed or took too long.`,
+    bad: (bad: number, all: number) => `${capital(some(bad, all))} failed or took too long.`,
     outage: (name: string, bad: number, all: number, others: number) =>
       `Outage during the fault: ${some(bad, all, name)} failed or took too long${others > 0 ? `, like ${plural(others, 'other kind')}` : ''}.`,
     violated: (check: string) => `The check ${check} failed.`,
@@ -97,12 +96,12 @@ export const opening = {
     afterEnd: (fault: string) => `after ${fault} ended`,
     theFault: 'the fault',
     inPhase: (phase: string) => `in the phase “${phase}”`,
-    heading: (name: string) => capitalized(name),
+    heading: (name: string) => capital(name),
     limit: (relation: keyof typeof RELATIONS, value: string) => `${RELATIONS[relation]}${value}`,
     missed: (name: string, observed: string, limit: string) =>
       `The ${name} was ${observed}, but the plan expects ${limit}.`,
     missedWithout: (name: string) => `The expectation about the ${name} was not met.`,
-    item: (name: string, observed: string, limit: string) => `${capitalized(name)}: ${observed}, expected ${limit}`,
+    item: (name: string, observed: string, limit: string) => `${capital(name)}: ${observed}, expected ${limit}`,
     more: (count: number) => `${count} more ${count === 1 ? 'is' : 'are'} listed under “Expectations” in the report.`,
     metrics: {
       availability: 'share of good answers',

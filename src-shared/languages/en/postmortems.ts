@@ -1,7 +1,6 @@
 /** What follows a game day: status updates beside the truth, the postmortem, and game days in a team's report. */
-import { listed, plural } from './grammar'
+import { capital, listed, plural } from './grammar'
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 const faultsNamed = (faults: string[]): string => `${faults.length === 1 ? 'this fault' : 'these faults'}`
 
 export const postmortems = {

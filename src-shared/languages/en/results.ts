@@ -2,7 +2,7 @@
 import type { SymptomKind } from '../../vocabulary/diagnosis'
 import type { FaultStage, GateName, NodeState, Phase } from '../../vocabulary/runs'
 import { causeNames, remedies } from './causes'
-import { listed, plural } from './grammar'
+import { capital, listed, plural } from './grammar'
 import { duration, share } from './numbers'
 
 export const results = {
@@ -68,7 +68,7 @@ export const results = {
       `${met === 0 ? 'No expectation could be decided:' : `${met} of ${plural(all, 'expectation')} ${met === 1 ? 'was' : 'were'} met, but`} ${why.join('; ')}.`,
     noEffect: (fault: string, why: string) => `${fault} has no confirmed effect (${why})`,
     badBefore: (fault: string, good: number) =>
-      `the service was bad before the fault ${fault} (${share(good)} of the requests were good)`,
+      `the service was bad before ${fault} (${share(good)} of the requests were good)`,
     noEffectEither: (n: number) => (n === 1 ? '1 other fault has none either' : `${n} other faults have none either`),
     backEarly: (time: string) => `0 s (back ${time} before the fault ended)`,
     notRestored: 'not restored',
@@ -320,7 +320,7 @@ export const results = {
     note: 'Times after the effect of the fault. Restored: requests succeed again, and continue to succeed as in the baseline. “≥”: requests succeeded again, but the observation ended before this had lasted long enough, for example because the next fault began.',
     notBy: (time: string) => `not by ${time}`,
     strays: (fault: string, n: number, first: string, last: string) =>
-      `${fault}: ${plural(n, 'stray failure')} after the service was back, ${first === last ? first : `${first} to ${last}`} after the fault took effect. Stray failures don’t count for the recovery time.`,
+      `${capital(fault)}: ${plural(n, 'stray failure')} after the service was back, ${first === last ? first : `${first} to ${last}`} after the fault took effect. Stray failures don’t count for the recovery time.`,
     notSeen: 'not seen',
     notVerified: 'not verified',
     byKind: 'Recovery by fault type',

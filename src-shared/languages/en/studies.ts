@@ -1,6 +1,6 @@
 /** The texts of studies: their progress, comparisons by a figure, and searches for a breaking point. */
 import type { Situation, StudyKind } from '../../vocabulary/studies'
-import { listed, plural } from './grammar'
+import { capital, listed, plural } from './grammar'
 
 const names: Record<StudyKind, string> = {
   repeat: 'repeat',
@@ -18,7 +18,6 @@ const rough: Record<StudyKind, string> = {
   search: 'about ',
   checkup: 'about ',
 }
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
 
 const situations: Record<Situation, string> = {
   dead: 'something is dead and gives no answer',

@@ -67,7 +67,7 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
   price: (figure, own, other, rival) => spaced(`代价：${figure}为${own}，而 ${rival} 为${other}。`),
   untested: (missing) => `未测试：${missing.map((one) => situations[one]).join('，以及')}的情形。`,
   unfelt: (situation, faults) =>
-    `未测试：${situations[situation]}的情形，因为${theFaults(faults)}对请求没有可见的影响。`,
+    spaced(`未测试：${situations[situation]}的情形，因为${listed(faults)}对请求没有可见的影响。`),
   otherTests: (paths) => spaced(`各组配置的${listed(paths)}不同，其中一组可能只是遇到了更轻松的测试。`),
   tooEarly: '已结束的运行太少，还无法比较。',
   onlyThese: '未测试：其他故障、负载和取值。',

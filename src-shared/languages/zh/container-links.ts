@@ -1,6 +1,6 @@
 /** The links of containers: their ambassadors, and the fault `unresolvable`. */
 import type * as en from '../en/container-links'
-import { listed } from './grammar'
+import { leading, listed } from './grammar'
 
 export const containerLinks: typeof en.containerLinks = {
   standInExited: (service, code) => `Faultline 为 ${service} 转发连接的大使容器已退出，退出码为 ${code}`,
@@ -19,7 +19,7 @@ export const containerLinks: typeof en.containerLinks = {
       `在 Faultline 下，${service} 的所有域名只有一个地址，它把每个新连接交给一个正常的副本。没有 Faultline 时，调用方会得到每个副本的地址，必须自己完成故障切换。单个副本的域名会通向任意副本；副本自己使用时则通向它自己。`,
     ownServices: '要测试调用方自己的故障切换，请把每个副本写成单独的服务。',
     failedOver: (faults, links) =>
-      `${listed(faults)} 期间，Faultline 像负载均衡器那样，只把 ${listed(links)} 上的新连接交给能接受连接的副本。没有 Faultline 时，容器会得到每个副本的地址，所以这次运行不能说明调用方自己会故障切换。`,
+      `${leading(listed(faults))}期间，Faultline 像负载均衡器那样，只把 ${listed(links)} 上的新连接交给能接受连接的副本。没有 Faultline 时，容器会得到每个副本的地址，所以这次运行不能说明调用方自己会故障切换。`,
   },
   overhead: {
     tapOnly: (added) => `分接器让每次调用多花 ${added}，进出容器还会再增加一些`,

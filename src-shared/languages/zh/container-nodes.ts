@@ -1,6 +1,6 @@
 /** Containers while they run: their starts and exits, their health checks, and an engine that fails. */
 import type * as en from '../en/container-nodes'
-import { listed } from './grammar'
+import { leading, listed } from './grammar'
 import { duration } from './numbers'
 
 export const containerNodes: typeof en.containerNodes = {
@@ -13,7 +13,7 @@ export const containerNodes: typeof en.containerNodes = {
   restarts: '它的重启策略会再次启动它。',
   paused: (who) => `${who} 已暂停，容器引擎已确认`,
   ignoredStop: (fault, nodes, signal, afterMs) =>
-    `${fault} 期间，${listed(nodes)} 收到 ${signal} 后没有在 ${duration(afterMs)} 的宽限期内退出，Faultline 已用 SIGKILL 将其杀掉。容器的第一个进程会忽略没有处理函数的信号，shell 也不会转发信号。请检查应用能否收到并处理 ${signal}。`,
+    `${leading(fault)}期间，${listed(nodes)} 收到 ${signal} 后没有在 ${duration(afterMs)} 的宽限期内退出，Faultline 已用 SIGKILL 将其杀掉。容器的第一个进程会忽略没有处理函数的信号，shell 也不会转发信号。请检查应用能否收到并处理 ${signal}。`,
   hookLate: (hook, node, ms) => `${node} 的 ${hook} 钩子没有在 ${duration(ms)} 内结束。`,
   allowStepMore: (name) => `请用 readyWithin 放宽时限。如果 ${name} 本应持续运行，请写 once: false。`,
 

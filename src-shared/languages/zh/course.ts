@@ -1,14 +1,14 @@
 /** The story of each fault of a run, and what a result says about its logs. */
 import type * as en from '../en/course'
-import { listed } from './grammar'
+import { leading, listed, spaced } from './grammar'
 
 const number = (n: number): string => n.toLocaleString('en')
 
 export const course: typeof en.course = {
   title: '故障经过',
   columns: { time: '时刻', what: '经过' },
-  began: (fault, time) => `${fault} 在 ${time} 生效。`,
-  together: (faults) => `它与 ${listed(faults)} 同时存在，各自的影响无法区分。`,
+  began: (fault, time) => `${leading(fault)}在 ${time} 生效。`,
+  together: (faults) => `它与${spaced(listed(faults))}同时存在，各自的影响无法区分。`,
   badBefore: '在此之前请求就已经在失败。',
   failed: (requests, names) => `随后有 ${number(requests)} 个请求失败或响应过慢：${names.join('、')}。`,
   earlier: (request, requests) => `${requests} 个 ${request} 请求的错误在此故障之前就已出现：`,
@@ -18,12 +18,12 @@ export const course: typeof en.course = {
   logged: (process) => `${process} 的日志：`,
   firstBad: (request, requests) =>
     requests === 1 ? `1 个 ${request} 请求未达标：` : `${number(requests)} 个 ${request} 请求中的第一个未达标：`,
-  tookEffect: (fault) => `${fault} 生效`,
+  tookEffect: (fault) => `${leading(fault)}生效`,
   onset: '请求开始失败',
   undone: '故障已撤销',
   restored: '服务恢复',
   notRestored: '观察结束，未能确认恢复',
-  unconfirmed: (fault) => `${fault} 未确认生效。`,
+  unconfirmed: (fault) => `${leading(fault)}未确认生效。`,
   more: (faults) => `另有 ${faults} 个故障，影响不比这些大。完整列表见故障表。`,
   note: '以上内容均来自记录，按时间排序；先后顺序本身不能证明因果。只有当某个进程从负载开始到第一个故障之前、以及此故障前夕都没写过同类日志时，才会引用这行日志。',
   summary: (fault, requests) => `${fault}：${number(requests)} 个请求未达标`,

@@ -7,6 +7,9 @@ export const listed = listsIn('zh')
 /** Sets a Latin name apart from the Chinese words around it. */
 export const spaced = (name: string): string => name.replace(/^(?=\w)|(?<=\w)$/g, ' ')
 
+/** The same for a name that begins a sentence. */
+export const leading = (name: string): string => spaced(name).trimStart()
+
 export const grammar: typeof en.grammar = {
   and: (texts) => listed(texts),
   or: (texts) => listed(texts, 'or'),

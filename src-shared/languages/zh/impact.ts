@@ -1,5 +1,6 @@
 /** The texts of results that only named requests and services have. */
 import type * as en from '../en/impact'
+import { leading } from './grammar'
 import { duration } from './numbers'
 
 const joined = (names: readonly string[]): string => names.join('、')
@@ -9,6 +10,7 @@ export const impact: typeof en.impact = {
   noFault: '基线',
   unsent: (requests) => `${requests} 个未发出`,
   notConfirmed: '（未确认生效）',
+  in: (fault, sentence) => `${leading(fault)}期间：${sentence}`,
   together: (faults) => `（与 ${joined(faults)} 同时）`,
   failedWith: (request, error) => `${request} 失败，错误为“${error}”`,
   badBefore: '（此前已在失败）',
@@ -54,8 +56,8 @@ export const impact: typeof en.impact = {
     background: (from, to, routes) => `${from} 还会在后台调用 ${to}（${routes.join('、')}），这些调用不计入。`,
     partOf: (fault) => `${fault}（部分时段）`,
     unseen: {
-      hanging: (faults) => `${joined(faults)} 期间，任何建连请求都会挂起。这类尝试看不到，连接超时也看不到。`,
-      refused: (faults) => `${joined(faults)} 期间，任何建连请求都会被拒绝。这类尝试看不到。`,
+      hanging: (faults) => `${leading(joined(faults))}期间，任何建连请求都会挂起。这类尝试看不到，连接超时也看不到。`,
+      refused: (faults) => `${leading(joined(faults))}期间，任何建连请求都会被拒绝。这类尝试看不到。`,
     },
     gaveUpOnce: (from, to, time, isRetried) =>
       `${from} 等待 ${to} ${time} 后放弃${isRetried === null ? '' : isRetried ? '，随后再次调用' : '，没有重试'}`,
@@ -65,7 +67,7 @@ export const impact: typeof en.impact = {
       `${from} 等待 ${to} 的响应 ${time} 后放弃${isRetried ? '，随后再次发送该语句' : ''}；如果它的超时还包含登录等更早的步骤，实际超时会更长`,
     took: (from, to, time) => `${from} 对 ${to} 的调用最长耗时 ${time}`,
     unanswered: (from, to, time) => `${from} 对 ${to} 的调用最长 ${time} 没有得到响应`,
-    during: (finding, faults) => `${finding}（${joined(faults)} 期间）。`,
+    during: (finding, faults) => `${finding}（${leading(joined(faults))}期间）。`,
     details: '服务间链路',
     summary: (n) => `${n} 条链路的调用、超时和流量`,
     columns: {

@@ -1,18 +1,18 @@
 /** Processes that the lab has killed, connections that it has closed, and the fault `dead-connections`. */
 import type * as en from '../en/interventions'
-import { listed } from './grammar'
+import { leading, listed } from './grammar'
 import { duration } from './numbers'
 
 export const interventions: typeof en.interventions = {
   killed: {
     grace: (fault, nodes, afterMs) =>
-      `${fault} 期间，${listed(nodes)} 收到 SIGTERM 后没有在 ${duration(afterMs)} 的宽限期内退出，Faultline 已用 SIGKILL 将其杀掉。`,
+      `${leading(fault)}期间，${listed(nodes)} 收到 SIGTERM 后没有在 ${duration(afterMs)} 的宽限期内退出，Faultline 已用 SIGKILL 将其杀掉。`,
     'run-end': (fault, nodes, afterMs, signal) =>
-      `${fault} 尚未完成，运行就结束了，因此 Faultline 在发出 ${signal} ${duration(afterMs)} 后用 SIGKILL 杀掉了 ${listed(nodes)}。延长运行时间或缩短 grace 可以避免。`,
+      `${leading(fault)}尚未完成，运行就结束了，因此 Faultline 在发出 ${signal} ${duration(afterMs)} 后用 SIGKILL 杀掉了 ${listed(nodes)}。延长运行时间或缩短 grace 可以避免。`,
     suspended: (fault, nodes) =>
-      `${fault} 期间，${listed(nodes)} 处于挂起状态，无法正常退出，Faultline 已用 SIGKILL 将其杀掉。`,
+      `${leading(fault)}期间，${listed(nodes)} 处于挂起状态，无法正常退出，Faultline 已用 SIGKILL 将其杀掉。`,
   },
-  skipped: (fault, nodes) => `${fault} 结束时还没有轮到停止 ${listed(nodes)}。`,
+  skipped: (fault, nodes) => `${leading(fault)}结束时还没有轮到停止 ${listed(nodes)}。`,
   closed: {
     drop: (connections, links) =>
       `drop 结束时，Faultline 关闭了 ${listed(links)} 上 ${connections} 个连接。真实的故障切换之后，调用方未必会收到关闭或重置的信号，也就不知道要重连。要测试这种情况，请使用 dead-connections 故障。`,
@@ -27,7 +27,7 @@ export const interventions: typeof en.interventions = {
       `drop 期间，Faultline 接受了 ${listed(links)} 上的 ${connections} 个连接但不作响应，因此调用方等待的是响应，而不是连接建立。drop 刚开始的瞬间，或多个容器只能共用一个地址时（如使用 Podman），会出现这种情况。`,
   },
   closingDrops: (faults) =>
-    `${listed(faults)} 结束时，Faultline 关闭了丢过数据的连接。真实网络可能会像 mode: stall 那样，延后送达这些数据。`,
+    `${leading(listed(faults))}结束时，Faultline 关闭了丢过数据的连接。真实网络可能会像 mode: stall 那样，延后送达这些数据。`,
   partitionCaution:
     'refuse 开始时，Faultline 会关闭已有连接。在通往服务的链路上，drop 结束后数据会送达；在集群中，Faultline 此时会关闭连接',
   lostPort: (port) => `Faultline 未监听端口 ${port} 期间，该端口被其他程序占用，因此未能及时打开`,

@@ -1,6 +1,6 @@
 /** The texts of results, in the order of the sections that use them. */
 import type * as en from '../en/results'
-import { grammar, listed, spaced } from './grammar'
+import { grammar, leading, listed, spaced } from './grammar'
 import { duration, share } from './numbers'
 import { causeNames, remedies } from './causes'
 
@@ -73,8 +73,8 @@ export const results: typeof en.results = {
     endedEarly: '运行提前结束',
     inconclusive: (met, all, why) =>
       `${met === 0 ? '没有一项期望能判定：' : `${all} 项期望中 ${met} 项达标，但`}${why.join('；')}。`,
-    noEffect: (fault, why) => `${fault} 未确认生效（${why}）`,
-    badBefore: (fault, good) => `故障 ${fault} 注入前服务就不正常（正常请求只占 ${share(good)}）`,
+    noEffect: (fault, why) => `${leading(fault)}未确认生效（${why}）`,
+    badBefore: (fault, good) => `${leading(fault)}注入前服务就不正常（正常请求只占 ${share(good)}）`,
     noEffectEither: (n) => `另有 ${n} 个故障同样未确认生效`,
     notRestored: '未恢复',
     atLeast: (time) => `≥ ${time}`,
@@ -89,8 +89,8 @@ export const results: typeof en.results = {
     goodRequests: (good, all) => `${all} 个请求中 ${good} 个正常`,
     tooFew: (requests) => `至少要 100 个请求，只有 ${requests} 个`,
     noFaults: '计划中没有故障',
-    after: (fault) => `${spaced(fault)}之后`.trimStart(),
-    observedFor: (fault, time) => `${spaced(fault).trimStart()}之后，已观察 ${time}`,
+    after: (fault) => `${leading(fault)}之后`,
+    observedFor: (fault, time) => `${leading(fault)}之后，已观察 ${time}`,
     fromEnd: (fault) => `从${spaced(fault)}结束到请求恢复正常`,
     fromEffect: (fault) => `从${spaced(fault)}生效到请求恢复正常`,
     strays: (n) => `此后有 ${n} 个零星失败`,

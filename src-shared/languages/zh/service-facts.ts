@@ -1,6 +1,6 @@
 /** What each service did after a fault began. */
 import type * as en from '../en/service-facts'
-import { listed } from './grammar'
+import { leading, listed } from './grammar'
 
 const number = (n: number): string => n.toLocaleString('en')
 const since = (count: number, from: string): string => (count === 1 ? `在 ${from} ` : `从 ${from} 起`)
@@ -8,7 +8,7 @@ const end = (until: string | null): string => (until === null ? '运行结束' :
 
 export const serviceFacts: typeof en.serviceFacts = {
   title: '各服务的表现',
-  after: (faults, time) => `${listed(faults)} 开始之后（${time} 起）`,
+  after: (faults, time) => `${leading(listed(faults))}开始之后（${time} 起）`,
   withoutFault: '注入故障之前',
   nothing: '记录中没有值得注意的情况。',
   more: (facts) => `另有 ${facts} 条，见 report.json 中的 service_facts。`,

@@ -6,6 +6,7 @@ import { type Metric, metricNames } from '../../plan/expectations/metrics'
 import type { ExpectationResult, Report } from '../../run/report'
 import { linkTitle } from '../charts/link-charts'
 import { observedValue } from '../outcome'
+import { faultInSentence } from '../words/fault-name'
 import { spaced } from '../words/numbers'
 
 const say = message.opening.expectations
@@ -16,10 +17,10 @@ type Scoped = Pick<
   'metric' | 'fault' | 'during' | 'phase' | 'op' | 'group' | 'slo' | 'check' | 'link'
 >
 
-/** Returns a phrase such as "longest outage for order". @param namesFault false = the reader knows which fault it is */
+/** Returns a phrase such as "longest outage for order". @param faultName what its fault is called */
 export function plainName(
   { metric, fault, during, phase, op, group, slo, check, link }: Scoped,
-  namesFault: boolean,
+  faultName: Text = say.theFault,
 ): Message {
   const time = during === 'fault' ? 'during' : metric === 'recovery.from_heal' ? 'afterEnd' : 'after'
   const scope = [
@@ -27,12 +28,16 @@ export function plainName(
     link && about.link(linkTitle(link)),
     op && about.op(op),
     group && about.group(group),
-    fault && say[time](namesFault ? fault : say.theFault),
+    fault && say[time](faultName),
     phase && say.inPhase(phase),
   ].filter((part): part is Text => Boolean(part))
   // Another version may have stored the result.
   return say.name(metricNames.includes(metric as Metric) ? say.metrics[metric as Metric] : metric, scope)
 }
+
+/** An entry of the plan that repeats has several faults, and keeps its id. */
+const nameIn = (one: ExpectationResult, { faults }: Report): Message =>
+  plainName(one, one.fault && faultInSentence(one.fault, faults))
 
 /** Returns a phrase such as "at most 2 s". */
 export function plainLimit(one: Pick<ExpectationResult, 'metric' | 'expected'>): Text {
@@ -42,11 +47,11 @@ export function plainLimit(one: Pick<ExpectationResult, 'metric' | 'expected'>):
 
 /** @param one an expectation that was not met */
 export function missedSentence(one: ExpectationResult, report: Report): Message {
-  const name = plainName(one, report.faults.length > 1)
+  const name = nameIn(one, report)
   const isMeasured = typeof one.observed === 'number' && !one.on_failure
   return isMeasured ? say.missed(name, observedValue(one, report), plainLimit(one)) : say.missedWithout(name)
 }
 
 /** Returns the line of an expectation in a list. */
 export const plainItem = (one: ExpectationResult, report: Report): Message =>
-  say.item(plainName(one, report.faults.length > 1), observedValue(one, report), plainLimit(one))
+  say.item(nameIn(one, report), observedValue(one, report), plainLimit(one))

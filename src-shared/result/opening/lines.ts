@@ -114,10 +114,6 @@ function missed(report: Report): Message[] {
   const all = report.expectations.filter(({ held }) => held === false)
   const first = all.find(isProof) ?? all[0]
   if (first === undefined) return []
-  const item = message.opening.expectations.item(
-    plainName(first, false),
-    observedValue(first, report),
-    plainLimit(first),
-  )
+  const item = message.opening.expectations.item(plainName(first), observedValue(first, report), plainLimit(first))
   return [message.systems.sentence(item), say.missed(all.length, report.expectations.length)]
 }

@@ -1,5 +1,5 @@
 /** The story of each fault: what was injected, and what clients, nodes and logs showed afterwards. */
-import { grammar, texts, words } from '../../languages'
+import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
 import { type FaultSpan, isIn } from '../../run/figures/fault-spans'
 import { newLinesIn } from '../../run/figures/new-lines'
@@ -23,6 +23,7 @@ import {
 import { type RunFacts, sumRequests } from '../facts/facts'
 import { type BadGroup, type FaultFacts, overlapping } from '../facts/faults'
 import { lineOf } from '../words/events'
+import { faultInWords } from '../words/fault-name'
 import { reasonText, whyNoLogs } from '../words/logs'
 import { count, moment } from '../words/numbers'
 import { waitClause } from '../words/waits'
@@ -62,10 +63,10 @@ export function course(model: ReportModel, { faults }: RunFacts): Section | null
     [
       ...all.filter((story) => worst.includes(story)).flatMap((story) => told(story, all, model)),
       all.length > worst.length && note(say.more(all.length - worst.length)),
-      ...unconfirmed.slice(0, FAULTS_MAX).map((id) => paragraph(say.unconfirmed(id))),
+      ...unconfirmed.slice(0, FAULTS_MAX).map((id) => paragraph(say.unconfirmed(nameOf(id, model)))),
       all.length > 0 && note(grammar.sentences([say.note, ...(noLogs === null ? [] : [noLogs])])),
     ],
-    { summary: worst[0] ? summaryOf(worst[0], all.length, model) : say.unconfirmed(unconfirmed[0]!) },
+    { summary: worst[0] ? summaryOf(worst[0], all.length, model) : say.unconfirmed(nameOf(unconfirmed[0]!, model)) },
   )
 }
 
@@ -114,13 +115,13 @@ function summaryOf(story: Story, faults: number, model: ReportModel): RichText {
   if (bad === null || (bad.length === 0 && earlier.length > 0)) return say.withoutCounts(faults)
   if (bad.length === 0) return say.harmless
   const [proof] = proofOf(story, model)
-  return [say.summary(fault, sumRequests(bad)), ...(proof ? [' · ', ...proof] : [])]
+  return [say.summary(nameOf(fault, model), sumRequests(bad)), ...(proof ? [' · ', ...proof] : [])]
 }
 
 function told(story: Story, all: readonly Story[], model: ReportModel): Block[] {
   const { fault, facts, bad, earlier, lines } = story
   const { result } = facts
-  const name = faultHeading(facts)
+  const name = facts.size ? grammar.noted(nameOf(fault, model), facts.size) : nameOf(fault, model)
   const others = overlapping(story, all)
   const [commonest] = largestFirst(bad ?? [], ({ reason }) => reason)
   const evidence = [
@@ -128,7 +129,7 @@ function told(story: Story, all: readonly Story[], model: ReportModel): Block[] 
     ...earlier.slice(0, REASONS_MAX).map((one) => [say.earlier(one.op, one.requests), reasonOf(one)]),
   ]
   const sentences = [
-    ...(others.length > 0 ? [say.together(others.map((one) => one.fault))] : []),
+    ...(others.length > 0 ? [say.together(others.map((one) => nameOf(one.fault, model)))] : []),
     ...(result.good_before === undefined ? [] : [say.badBefore]),
     ...(bad === null || (bad.length === 0 && earlier.length > 0) ? [] : [harmOf(bad)]),
     ...facts.links
@@ -153,11 +154,7 @@ function told(story: Story, all: readonly Story[], model: ReportModel): Block[] 
   ]
 }
 
-/** "slow-1 (latency 6s on payments→orders)" */
-function faultHeading({ result: { id, fault, targets }, size }: FaultFacts): string {
-  const places = targets.map((target) => target.replace('->', '→'))
-  return grammar.noted(id, words.timeline.faultOn(size ? `${fault} ${size}` : fault, places))
-}
+const nameOf = (id: string, { report }: ReportModel): string => translated(faultInWords(id, report.faults))
 
 function harmOf(bad: BadGroup[]): string {
   const names = largestFirst(bad, ({ op }) => op).map((own) => grammar.noted(own[0]!.op, count(sumRequests(own))))

@@ -25,6 +25,7 @@ import { atPrecision, recoveryOf } from '../facts/recovery'
 import { atLeastText, keyFigures } from '../outcome'
 import { logLines } from '../words/events'
 import { count, duration, moment, NONE } from '../words/numbers'
+import { faultInWords } from '../words/fault-name'
 import { sizeText } from '../words/size'
 
 const say = words.faults
@@ -38,7 +39,7 @@ export function faults(model: ReportModel): Section | null {
     say.title,
     [
       recoveryTable(report),
-      ...report.faults.map(strayFailures),
+      ...report.faults.map((fault) => strayFailures(fault, report)),
       note(say.note),
       report.hold_ms !== undefined && note(texts.recovering.result.hold(report.hold_ms)),
       [...kindsOf(report).values()].some(({ length }) => length > 1) && recoveryByKind(report),
@@ -49,10 +50,10 @@ export function faults(model: ReportModel): Section | null {
   )
 }
 
-function strayFailures({ id, effective_ms, stray_failures: strays }: FaultResult): Block | null {
+function strayFailures({ id, effective_ms, stray_failures: strays }: FaultResult, report: Report): Block | null {
   if (strays === undefined) return null
   const [first, last] = [strays.first_ms, strays.last_ms].map((atMs) => duration(Math.round(atMs - effective_ms!)))
-  return paragraph(say.strays(id, strays.requests, first!, last!))
+  return paragraph(say.strays(translated(faultInWords(id, report.faults)), strays.requests, first!, last!))
 }
 
 function recoveryTable(report: Report): Table {

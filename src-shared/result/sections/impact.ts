@@ -17,6 +17,7 @@ import {
   table,
   type RichText,
 } from '../document'
+import { faultInSentence } from '../words/fault-name'
 import { count, duration, NONE, PERCENT } from '../words/numbers'
 import { realEndSentences } from '../words/real-ends'
 
@@ -41,11 +42,11 @@ export function impactGrid(report: Report): Block[] {
 }
 
 /** Returns what the cells of that table have no room for. */
-export const impactRemarks = ({ impact = [] }: Report): Block[] => [...wholeErrors(impact), ...realEnds(impact)]
+export const impactRemarks = (report: Report): Block[] => [...wholeErrors(report), ...realEnds(report)]
 
-function realEnds(impact: readonly ImpactRow[]): Block[] {
+function realEnds({ impact = [], faults }: Report): Block[] {
   const items = impact.flatMap(({ fault, requests: all }) =>
-    realEndSentences(all).map((sentence) => grammar.labelled(fault!, translated(sentence))),
+    realEndSentences(all).map((sentence) => say.in(periodInSentence(fault, faults), translated(sentence))),
   )
   return items.length === 0 ? [] : [list(items), note(say.hungNote)]
 }
@@ -53,10 +54,12 @@ function realEnds(impact: readonly ImpactRow[]): Block[] {
 const WHOLE_ERRORS_MAX = 8
 
 /** Returns a sentence for each error of which the table shows only the status or the beginning. */
-function wholeErrors(impact: readonly ImpactRow[]): Block[] {
+function wholeErrors({ impact = [], faults }: Report): Block[] {
   const cut = impact.flatMap(({ fault, requests: all }) =>
     all.flatMap(({ name, error }) =>
-      error && inShort(error) !== errorText(error.error) ? [{ name, fault: fault ?? say.noFault, ...error }] : [],
+      error && inShort(error) !== errorText(error.error)
+        ? [{ name, fault: periodInSentence(fault, faults), ...error }]
+        : [],
     ),
   )
   const items = [...Map.groupBy(cut, ({ name, error }) => say.failedWith(name, error))]
@@ -69,6 +72,10 @@ function wholeErrors(impact: readonly ImpactRow[]): Block[] {
     )
   return items.length === 0 ? [] : [list(items)]
 }
+
+/** Returns what a sentence calls the fault of a period; null = the baseline. */
+export const periodInSentence = (fault: string | null, faults: Report['faults']): string =>
+  fault === null ? say.noFault : translated(faultInSentence(fault, faults))
 
 export const periodName = ({ fault }: Pick<Period, 'fault'>): Inline =>
   fault === null ? say.noFault : { kind: 'fault', id: fault }

@@ -19,7 +19,7 @@ import {
 } from '../document'
 import { byteCount, factor, NONE } from '../words/numbers'
 import { waitClause } from '../words/waits'
-import { aside, periodName } from './impact'
+import { aside, periodInSentence, periodName } from './impact'
 
 const say = texts.impact.links
 
@@ -37,7 +37,14 @@ export function calls({ report }: ReportModel): Section | null {
     say.title,
     [
       { ...table('calls', columns, rows, say.perRequest), isWide: true },
-      note(grammar.sentences([...denominators(links), ...unread(links), ...background(links), ...unseen(links)])),
+      note(
+        grammar.sentences([
+          ...denominators(links),
+          ...unread(links),
+          ...background(links),
+          ...unseen(links, report.faults),
+        ]),
+      ),
     ],
     { isBelow: true },
   )
@@ -95,11 +102,11 @@ const background = (links: readonly LinkResult[]): string[] =>
   )
 
 /** Says when attempts to connect were not seen on some of these links. */
-export function unseen(links: readonly LinkResult[]): string[] {
+export function unseen(links: readonly LinkResult[], faults: Report['faults']): string[] {
   const periods = links.flatMap((link) => link.periods)
   return (['hanging', 'refused'] as const).flatMap((why) => {
     const own = periods.filter((period) => period.unseen === why)
-    const times = [...Map.groupBy(own, ({ fault }) => fault ?? texts.impact.noFault)].map(([name, all]) =>
+    const times = [...Map.groupBy(own, ({ fault }) => periodInSentence(fault, faults))].map(([name, all]) =>
       all.every((period) => period.unseen_in_part) ? say.partOf(name) : name,
     )
     return times.length === 0 ? [] : [say.unseen[why](times)]
@@ -118,11 +125,11 @@ export function timeouts(report: Report): Block | null {
 }
 
 /** Returns each of these findings with the name of its fault. */
-export function waitsOf({ links = [] }: Report): { name: string; text: string }[] {
+export function waitsOf({ links = [], faults }: Report): { name: string; text: string }[] {
   return links.flatMap((link) =>
     link.periods.flatMap((period) => {
       const clause = waitClause(link, period)
-      return clause ? [{ name: period.fault ?? texts.impact.noFault, text: translated(clause) }] : []
+      return clause ? [{ name: periodInSentence(period.fault, faults), text: translated(clause) }] : []
     }),
   )
 }
@@ -164,7 +171,7 @@ export function links({ report, drill }: ReportModel): Section | null {
     [
       drill && timeouts(report),
       table('links', hasErrors ? columns : columns.slice(0, -1), rows),
-      note(grammar.sentences([say.note, ...unseen(all)])),
+      note(grammar.sentences([say.note, ...unseen(all, report.faults)])),
     ],
     { summary: say.summary(all.length) },
   )

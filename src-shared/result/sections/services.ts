@@ -1,8 +1,10 @@
 /** What each service did after each fault, in sentences. */
 import { grammar, texts } from '../../languages'
+import { translated } from '../../languages/translated'
 import { rankOf, type ServiceFact, type ServiceFacts } from '../../run/figures/service-facts'
-import { ranElsewhere, type ReportModel } from '../../run/report'
+import { ranElsewhere, type Report, type ReportModel } from '../../run/report'
 import { type Block, code, list, note, paragraph, type Section, section, strong, type RichText } from '../document'
+import { faultInSentence } from '../words/fault-name'
 import { count, seconds } from '../words/numbers'
 
 const say = texts.serviceFacts
@@ -25,15 +27,18 @@ export function serviceFacts({ report }: ReportModel): Section | null {
   return section(
     'services',
     say.title,
-    [...shown.flatMap(blocksOfGroup), left > 0 && note(say.more(left)), note(say.note)],
+    [...shown.flatMap((group) => blocksOfGroup(group, report)), left > 0 && note(say.more(left)), note(say.note)],
     { summary: first ? factText(first) : say.nothing },
   )
 }
 
-const blocksOfGroup = ({ faults, from_ms, facts }: ServiceFacts): Block[] => [
-  paragraph(strong(faults.length === 0 ? say.withoutFault : say.after(faults, timeText(from_ms)))),
-  facts.length === 0 ? paragraph(say.nothing) : list(facts.slice(0, FACTS_MAX).map(factText)),
-]
+function blocksOfGroup({ faults, from_ms, facts }: ServiceFacts, report: Report): Block[] {
+  const names = faults.map((id) => translated(faultInSentence(id, report.faults)))
+  return [
+    paragraph(strong(names.length === 0 ? say.withoutFault : say.after(names, timeText(from_ms)))),
+    facts.length === 0 ? paragraph(say.nothing) : list(facts.slice(0, FACTS_MAX).map(factText)),
+  ]
+}
 
 /** Returns the first facts of the groups that have the most important ones. */
 export const mostImportant = (all: readonly ServiceFacts[], most: number): ServiceFact[] =>

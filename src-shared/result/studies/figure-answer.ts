@@ -8,7 +8,7 @@ import type { RepeatedExpectation } from '../../run/studies/repeat'
 import type { ComparedConfiguration, FigureResult, MeasuredVariant, Spread } from '../../run/studies/run-comparison'
 import { plainLimit } from '../opening/expectations'
 import { expectationLabel } from '../outcome'
-import { brokenText, figureName } from '../words/figure-names'
+import { brokenText, figureName, plannedInWords } from '../words/figure-names'
 import { figureText, medianText } from '../words/spread'
 import type { StudyHeadline } from './first-page'
 import { cheaperRivalOf, hasBeatenAll, isFit, variedTestPaths } from './winner-rules'
@@ -129,9 +129,14 @@ function adviceFor({ name, settings }: MeasuredVariant, { missing, unfelt = [] }
 }
 
 /** Names the situations that a comparison of timeouts needs, but did not test. */
-const gapsOf = ({ missing, unfelt = [] }: FigureResult): string[] => [
+const gapsOf = ({ missing, unfelt = [], faults: planned }: FigureResult): string[] => [
   ...(missing.length > 0 ? [say.untested(missing.map(({ situation }) => situation))] : []),
-  ...unfelt.map(({ situation, faults }) => say.unfelt(situation, faults)),
+  ...unfelt.map(({ situation, faults }) =>
+    say.unfelt(
+      situation,
+      faults.map((id) => plannedInWords(id, planned)),
+    ),
+  ),
 ]
 
 /** Names the first fit rival whose second figure was better than the winner's. */

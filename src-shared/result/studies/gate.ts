@@ -62,7 +62,7 @@ type Wording = (one: GatedExpectation) => [name: string, limit: string]
 /** for annotations and test cases, which stand beside the plan */
 const asWritten: Wording = (one) => [expectationLabel(one), one.expected]
 const plainly: Wording = (one) => [
-  texts.opening.expectations.heading(translated(plainName(one, true))),
+  texts.opening.expectations.heading(translated(plainName(one, one.fault))),
   translated(plainLimit(one)),
 ]
 

@@ -1,8 +1,10 @@
 /** Names figures and planned faults in everyday words, for readers who know neither the plan nor its metrics. */
 import { texts } from '../../languages'
+import { translated } from '../../languages/translated'
 import type { Metric } from '../../plan/expectations/metrics'
 import type { PlannedFault } from '../../plan/faults/planned'
 import type { Spread } from '../../run/studies/run-comparison'
+import { faultInWords } from './fault-name'
 import { duration } from './numbers'
 
 const say = texts.comparisonAnswers
@@ -21,12 +23,18 @@ export function figureName(figure: Scoped, faults: readonly PlannedFault[] = [])
     ...(link ? [scope.link(link.replace('->', ' → '))] : []),
     ...[op, group].flatMap((name) => (name ? scope.of(name) : [])),
     ...(metric === 'recovery.from_heal'
-      ? [afterEnd(fault ? scope.named(fault) : theFault)]
+      ? [afterEnd(fault ? plannedInWords(fault, faults) : theFault)]
       : fault
         ? [timeOf(fault, during === 'fault', faults)]
         : []),
     ...(phase ? [scope.phase(phase)] : []),
   ])
+}
+
+/** Returns a name such as "the crash of the leader". */
+export function plannedInWords(id: string, faults: readonly PlannedFault[] = []): string {
+  const all = faults.map((one) => ({ ...one, targets: one.target === '' ? [] : [subjectOf(one.target)] }))
+  return translated(faultInWords(id, all))
 }
 
 /** Uses the id of the fault if it is unknown, or if another one would have the same words. */

@@ -1,6 +1,6 @@
 /** What the lab did to processes and connections that a reader might not expect from the name of a fault. */
 import { message } from '../../languages/message'
-import type { Message } from '../../languages/text'
+import type { Message, Text } from '../../languages/text'
 
 /**
  * Why the lab closed a connection on a link to a service.
@@ -45,8 +45,17 @@ export interface Interventions {
   lab_failovers?: { fault: string; link: string }[]
 }
 
-/** Returns a sentence for each reason for which the lab has closed connections. @param reasons those to name */
-export function closingsOf(report: Interventions, reasons: readonly ClosingReason[] = closingReasons): Message[] {
+/**
+ * Returns a sentence for each reason for which the lab has closed connections.
+ *
+ * @param nameOf returns what a fault is called
+ * @param reasons those to name
+ */
+export function closingsOf(
+  report: Interventions,
+  nameOf: (id: string) => Text,
+  reasons: readonly ClosingReason[] = closingReasons,
+): Message[] {
   const { closed_connections: closed = [], closing_drops: drops = [] } = report
   const counted = reasons.flatMap((reason) => {
     const own = closed.filter((one) => one.reason === reason)
@@ -54,5 +63,5 @@ export function closingsOf(report: Interventions, reasons: readonly ClosingReaso
     const links = own.map(({ link }) => link.replace('->', '→'))
     return total === 0 ? [] : [message.interventions.closed[reason](total, links)]
   })
-  return drops.length > 0 ? [...counted, message.interventions.closingDrops(drops)] : counted
+  return drops.length > 0 ? [...counted, message.interventions.closingDrops(drops.map(nameOf))] : counted
 }

@@ -214,7 +214,7 @@ it.for(Object.entries(WITNESSES))(
         expect.soft(isTrue, `${name} in ${period.fault}: ${seen} seen, ${written} written`).toBe(true)
       }
       const links = [{ ...link, periods: [period] }]
-      for (const text of [...waitsOf({ ...report, links }).map((wait) => wait.text), ...unseen(links)]) {
+      for (const text of [...waitsOf({ ...report, links }).map((wait) => wait.text), ...unseen(links, report.faults)]) {
         const claim = Object.values(CLAIMS).find(([pattern]) => pattern.test(text))
         expect.soft(claim?.[1](period, notes, all), `${period.fault}: ${text}`).toBe(true)
         said.push(text)

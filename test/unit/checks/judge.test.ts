@@ -46,7 +46,7 @@ describe('each … then', () => {
   it('names all faults that are about as near', () => {
     const faults = [...CRASH, { id: 'cut', requested_ms: 8_020, undone_ms: 9_000 }]
     const { summary } = judged(STAYS, { requests, readings: readingsOf((ms) => ms === 7_900) }, faults)
-    expect(String(summary)).toContain('before crash and cut.')
+    expect(String(summary)).toContain('before the fault “crash” and the fault “cut”.')
   })
 
   it('is unknown if an acknowledged request has no reading, or if none was acknowledged', () => {

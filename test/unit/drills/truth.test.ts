@@ -38,7 +38,15 @@ interface Day {
 }
 
 /** Plays in the bookshop, with 100 orders a second. The faults phase begins at 20 s, and the incident ends at 130 s. */
-function play({ faults, failing = [], unpaid = [], lostAtMs = -Infinity, events = [], story = '', why = 'master' }: Day) {
+function play({
+  faults,
+  failing = [],
+  unpaid = [],
+  lostAtMs = -Infinity,
+  events = [],
+  story = '',
+  why = 'master',
+}: Day) {
   const written = planWith(
     faults.map(({ text, target }) => `fault: ${text}, target: "${target}"`),
     story,

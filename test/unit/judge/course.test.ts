@@ -69,10 +69,10 @@ describe('the story of a fault', () => {
     const why = describeRun(failed).parts.find(({ id }) => id === 'why')!
     expect(why.sections.map(({ id }) => id)).toEqual(['services', 'course'])
     expect(storyOf(failed).slice(0, 7)).toEqual([
-      'f (latency on web→payments) took effect at 17 s. 80 requests then failed or took too long: order (80).',
+      'The delay on web→payments took effect at 17 s. 80 requests then failed or took too long: order (80).',
       'Commonest reason (80 times): 503',
       'web logged: error: payments refused order 91c0',
-      '17 s f (latency on web→payments) took effect',
+      '17 s The delay on web→payments took effect',
       '17 s The first of 80 order requests ended: 503',
       '17.1 s web logged: error: payments refused order 91c0',
       '25 s The fault was undone',

@@ -32,8 +32,8 @@ it('attempts to connect are said to be refused only for the part of a fault in w
       course: ofOrders((dueMs) => (dueMs >= ms ? REFUSED : undefined)),
       events: [{ kind: 'node-exited', atNs: atNs(ms), ...exit }],
     })
-    return unseen(report.links!).join()
+    return unseen(report.links!, report.faults).join()
   }
-  expect(saidIfExitAt(FROM_MS + 50)).toMatch(/^During f, any attempt to connect would be refused/)
-  expect(saidIfExitAt(FROM_MS + 4_000)).toMatch(/^During a part of f, any attempt/)
+  expect(saidIfExitAt(FROM_MS + 50)).toMatch(/^During the fault, any attempt to connect would be refused/)
+  expect(saidIfExitAt(FROM_MS + 4_000)).toMatch(/^During a part of the fault, any attempt/)
 })

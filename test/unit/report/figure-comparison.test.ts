@@ -167,7 +167,7 @@ it('recommends no timeout if no request met what was dead', () => {
   expect(blocksOf(describeComparison({ result: resultWith(9), trials: [] }))[0]).toMatchObject({
     headline: 'readTimeout 1s is better',
     sentence: expect.stringMatching(
-      /Not tested: a dependency that never answers, because the fault “frozen” had no visible/,
+      /Not tested: a dependency that never answers, because the freeze of the leader had no visible/,
     ),
   })
   expect(resultWith(9)).toMatchObject({

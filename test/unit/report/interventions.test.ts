@@ -26,8 +26,8 @@ it('it adds up the connections that were closed for each reason', () => {
 })
 
 it('it names a drop in a cluster, whose end closes connections that nobody counts', () => {
-  const summary = summaryWith({ ...undone, id: 'cut', stage: 'acknowledged', targets: [], closesAtEnd: true })
-  expect(summary).toContain('At the end of cut, Faultline closed the connections that had lost data')
+  const summary = summaryWith({ ...undone, id: 'crash-1', stage: 'acknowledged', targets: [], closesAtEnd: true })
+  expect(summary).toContain('At the end of the crash of n2, Faultline closed the connections that had lost data')
 })
 
 it('a drill does not name the drop of a trainee’s action among those of its faults', () => {
@@ -37,11 +37,11 @@ it('a drill does not name the drop of a trainee’s action among those of its fa
 
 it('a weakness names the closings that its real fault would not have caused', () => {
   const closed = (reason: string) => ({ link: 'web->db', reason, connections: 2 })
-  const report = { closed_connections: [closed('fault'), closed('not-refused')], closing_drops: ['cut'] }
+  const report = { closed_connections: [closed('fault'), closed('not-refused')], closing_drops: ['cut'], faults: [{ id: 'cut' }] }
   const said = (fault: string) => closedByLab({ experiment: { entries: [{ keys: { fault } }] }, report }).map(String)
   expect(said('partition')).toEqual([
     expect.stringContaining('instead of ECONNREFUSED'),
-    expect.stringContaining('end of cut'),
+    expect.stringContaining('end of the fault'),
   ])
   expect(said('crash')).toEqual([])
 })
@@ -50,7 +50,7 @@ it('it names the nodes that were killed, and those that a restart did not reach'
   const kills = [{ node: 'api1', reason: 'grace', afterMs: 2_000 } as const]
   const summary = summaryWith({ ...undone, targets: [], kills, notStopped: ['api2'] })
   expect(summary).toMatch(/killed api1 with SIGKILL, because the grace period of 2(\.00)?\ss/)
-  expect(summary).toContain('deploy ended before it had stopped api2')
+  expect(summary).toContain('The fault “deploy” ended before it had stopped api2')
 })
 
 it('it says nothing of them otherwise', () => {
@@ -71,5 +71,5 @@ it('it says that the lab has failed over for a container, if a fault leaves some
   expect(failovers('crash', ['db'])).toEqual({})
   expect(failovers('crash', ['payments1'], planOfShop)).toEqual({})
   const model = changed(({ report }) => void Object.assign(report, said))
-  expect(terminalSummary(model, 400)).toMatch(/During f, .* on web→payments .* doesn’t show that the callers fail over/)
+  expect(terminalSummary(model, 400)).toMatch(/During the fault “f”, .* on web→payments .* doesn’t show that the callers fail over/)
 })

@@ -107,7 +107,7 @@ it('an inconclusive run says what could not be decided, and why', () => {
     'INCONCLUSIVE: No expectation could be decided: no value for availability, recovery of crash-1.',
   )
   expect(sentence({ faults: without(5) })).toMatch(
-    /^INCONCLUSIVE: 4 of 4 expectations were met, but crash-1 has no confirmed effect .*; 2 other faults have none either\.$/,
+    /^INCONCLUSIVE: 4 of 4 expectations were met, but the fault “crash-1” has no confirmed effect .*; 2 other faults have none either\.$/,
   )
 })
 
@@ -144,21 +144,21 @@ describe('recovery', () => {
   const of = (...faults: FaultResult[]) => figure('Recovery', { ...report, faults })
 
   it('is that of the slowest fault', () => {
-    expect(of(one, { ...one, id: 'b', restored_ms: 1_900 })).toMatchObject({
+    expect(of(one, { ...one, id: 'b', targets: ['n4'], restored_ms: 1_900 })).toMatchObject({
       value: '900 ms',
-      note: expect.stringContaining('of b until'),
+      note: expect.stringContaining('of the crash of n4 until'),
     })
-    expect(of(one, { ...one, id: 'b', restored_ms: null, censored_at_ms: 6_000 })).toMatchObject({
+    expect(of(one, { ...one, id: 'b', targets: ['n4'], restored_ms: null, censored_at_ms: 6_000 })).toMatchObject({
       value: 'not restored',
-      note: 'after b, observed for 5 s',
+      note: 'after the crash of n4, observed for 5 s',
     })
   })
 
   it('is a lower limit where requests succeeded again, but not for long enough until the next fault', () => {
     const soon = { ...one, id: 'soon', restored_ms: null, censored_at_ms: 4_000, restored_not_before_ms: 1_208 }
     expect(
-      of({ ...one, restored_ms: 1_100 }, soon, { ...soon, id: 'later', restored_not_before_ms: 1_900 }),
-    ).toMatchObject({ value: '≥ 900 ms', note: 'after later, observed for 3 s' })
+      of({ ...one, restored_ms: 1_100 }, soon, { ...soon, id: 'later', targets: ['n4'], restored_not_before_ms: 1_900 }),
+    ).toMatchObject({ value: '≥ 900 ms', note: 'after the crash of n4, observed for 3 s' })
     expect(of({ ...one, restored_ms: 6_000 }, soon)).toMatchObject({ value: '5 s' })
     expect(of(soon, { ...soon, restored_not_before_ms: 4_000 })).toMatchObject({ value: 'not restored' })
     const expected = { metric: 'recovery', expected: '<= 100ms', observed: null, held: false }
@@ -173,7 +173,7 @@ describe('recovery', () => {
     })
     expect(of(spike, { ...one, restored_ms: 3_000 })).toMatchObject({
       value: '2 s',
-      note: 'from the effect of crash-1 until requests succeeded again',
+      note: 'from the effect of the crash of n2 until requests succeeded again',
     })
     expect(of({ ...spike, restored_ms: 4_000 })).toMatchObject({ value: '0 ms' })
     expect(figuresOf({ report: { ...report, faults: [spike] } }).recovery_ms).toBe(1_480)

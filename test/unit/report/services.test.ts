@@ -19,7 +19,7 @@ it('the terminal has faults × requests, and names the timeout', () => {
       '\n',
     ),
   )
-  expect(text).toContain('web gave up on payments after 1 s, three times for one request (during f).')
+  expect(text).toContain('web gave up on payments after 1 s, three times for one request (during the fault).')
   expect(text).toContain('f ▲ 2.63 calls per order 24 B\n')
   expect(text).toContain(
     'calls per request on web→payments for order during the fault was 2.63, but the plan expects at most 1.5',
@@ -46,7 +46,7 @@ it.each([
 it('the terminal has the whole text of an error that the table shortens', () => {
   const open = { ...REFUSED, failure: { status: 503, error: '503 Breaker is open' } }
   expect(terminalSummary(judgeShop({ course: ofOrders(() => open) }), 100)).toContain(
-    '- order failed with “503 Breaker is open” (during f).',
+    '- order failed with “503 Breaker is open” (during the fault).',
   )
   expect(terminalSummary(slow, 100)).not.toContain('order failed with')
 })
@@ -62,7 +62,7 @@ it('slow answers are marked although they are good', () => {
 
 it('says that attempts to connect are not seen under drop', () => {
   const model = judgeShop({ fault: { kind: 'partition', values: { mode: 'drop' } }, course: ofOrders(() => REFUSED) })
-  expect(textFormats.md(model)).toMatch(/≥ 0 calls per order[^]*During f, any attempt to connect would hang/)
+  expect(textFormats.md(model)).toMatch(/≥ 0 calls per order[^]*During the fault, any attempt to connect would hang/)
 })
 
 it('CSV has the numbers of each request and link', () => {
