@@ -1,12 +1,12 @@
 // End-to-end tests in real windows. What they leave goes to test-results/.
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { defineConfig } from '@playwright/test'
-
-const inRoot = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url))
+import { inRoot } from '../src-main/setup/places.mjs'
+import { reportIn, resultsFolder } from './runner/results-folder.mjs'
 
 export default defineConfig({
   testDir: inRoot('test/e2e'),
-  outputDir: inRoot('test-results/e2e'),
+  outputDir: join(resultsFolder(), 'output'),
   workers: 4, // they mostly wait for clusters
   fullyParallel: true, // some files take minutes
   projects: [
@@ -18,5 +18,5 @@ export default defineConfig({
   timeout: 600_000,
   expect: { timeout: 120_000 },
   forbidOnly: true,
-  reporter: [['list'], ['json', { outputFile: inRoot('test-results/playwright.json') }]],
+  reporter: [['list'], ['json', { outputFile: reportIn(resultsFolder()) }]],
 })

@@ -1,18 +1,19 @@
 /**
- * Runs vitest and Playwright, one stage after the other. Checks and unit tests run once. A test on real processes that
- * fails is repeated once, alone, and is flaky if it passes then.
+ * Runs vitest and Playwright in stages. Checks and unit tests run once. A test on real processes that fails is repeated
+ * once, alone, and is flaky if it passes then.
  */
 import fs from 'node:fs'
 import path from 'node:path'
 import { inRoot } from '../../src-main/setup/places.mjs'
 import { describeFailure, run } from '../../src-main/setup/run.mjs'
+import { reportIn } from './results-folder.mjs'
 import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
 
 /**
  * @typedef {import('./results.mjs').Result} Result
  *
  * @typedef {object} Program
- * @property {string} name also that of its report in test-results/
+ * @property {string} name
  * @property {string[]} command
  * @property {string[]} repeatAlone the options that repeat the last failures, one at a time
  * @property {(report: any) => Result[]} resultsOf
@@ -21,8 +22,9 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
  * @typedef {object} Stage
  * @property {string} level
  * @property {Program} program
- * @property {string[]} projects
+ * @property {string[]} projects the first one names its folder in test-results/
  * @property {boolean} mayRepeat
+ * @property {boolean} [isLight] its tests run one at a time and mostly wait, so it leaves room for another such stage
  * @property {string[]} [args] further options of the program
  * @property {string} [besideEngine] it runs beside a container engine; the pattern of its files
  *
@@ -40,6 +42,8 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
 
 /** More failures than this have a common cause, so that repeating them is no use. */
 const repeatedMax = 20
+/** Light stages run side by side, one in each of these lanes. */
+const LANES = [0, 1]
 /** Ends a program that hangs. */
 const programMsMax = 55 * 60_000
 const withEngine = [process.execPath, inRoot('test/container-engine/with-engine.mjs')]
@@ -70,28 +74,31 @@ const playwright = {
 }
 
 /**
- * Returns the stages of a level, or of all levels.
+ * Returns the stages of a level, or of all levels. The longest of the light ones come first.
  * @param {string} [level] unit, integration, containers or e2e
  * @returns {Stage[]}
  */
 export function stagesOf(level) {
   return [
     { level: 'unit', program: vitest, projects: level ? ['unit'] : ['checks', 'unit'], mayRepeat: false },
-    { level: 'integration', program: vitest, projects: ['integration', 'integration-alone'], mayRepeat: true },
+    { level: 'e2e', program: playwright, projects: ['e2e'], mayRepeat: true },
+    { level: 'integration', program: vitest, projects: ['integration'], mayRepeat: true },
+    { level: 'integration', program: vitest, projects: ['integration-alone'], mayRepeat: true, isLight: true },
     {
       level: 'containers',
       program: vitest,
       projects: ['containers', 'containers-alone'],
       mayRepeat: true,
+      isLight: true,
       besideEngine: 'test/containers/**/*.test.ts',
     },
-    { level: 'e2e', program: playwright, projects: ['e2e'], mayRepeat: true },
-    { level: 'e2e', program: playwright, projects: ['e2e-alone'], mayRepeat: true },
+    { level: 'e2e', program: playwright, projects: ['e2e-alone'], mayRepeat: true, isLight: true },
     {
       level: 'e2e',
       program: playwright,
       projects: ['e2e-containers'],
       mayRepeat: true,
+      isLight: true,
       besideEngine: 'test/e2e/**/*.containers.spec.ts',
     },
   ].filter((stage) => level === undefined || stage.level === level)
@@ -122,15 +129,28 @@ export const stagesOfChange = (commit) => [
 export async function runStages(stages, options) {
   /** @param {string} name @param {Result[]} results @returns {Result[]} */
   const orFailure = (name, results) => (results.length > 0 ? results : [{ name, state: 'failed', why: 'no test ran' }])
+  /** @type {Map<Stage, Result[]>} */
+  const firstResults = new Map()
+  /** @param {Iterable<Stage>} waiting @param {number} lane */
+  async function runInTurn(waiting, lane) {
+    for (const stage of waiting) {
+      await options.before?.(stage)
+      const files = stage.besideEngine === undefined ? null : chosenFiles(stage.besideEngine, options)
+      if (options.stop?.aborted || files?.length === 0) continue
+      const beganMs = Date.now()
+      const unavailable = files && (await withoutEngine(files, options))
+      firstResults.set(stage, unavailable ?? (await runOnce(stage, stage.args ?? [], lane, options)))
+      options.after?.(stage, beganMs)
+    }
+  }
+  const { heavy = [], light = [] } = Object.groupBy(stages, ({ isLight }) => (isLight ? 'light' : 'heavy'))
+  await runInTurn(heavy, 0)
+  const waiting = light.values()
+  await Promise.all(LANES.map((lane) => runInTurn(waiting, lane)))
+
   const all = []
-  for (const stage of stages) {
-    await options.before?.(stage)
-    if (options.stop?.aborted) break
-    const beganMs = Date.now()
-    const files = stage.besideEngine === undefined ? null : chosenFiles(stage.besideEngine, options)
-    if (files?.length === 0) continue
-    const results = (files && (await withoutEngine(files, options))) ?? (await runStage(stage, options))
-    options.after?.(stage, beganMs)
+  for (const [stage, first] of firstResults) {
+    const results = await withRepeats(stage, first, options)
     all.push(...(options.paths.length > 0 ? results : orFailure(stage.projects.join(', '), results)))
   }
   return orFailure(options.paths.join(', '), all)
@@ -159,24 +179,26 @@ async function withoutEngine(files, { env, stop, log }) {
   return files.map((name) => ({ name, state, why }))
 }
 
-/** @param {Stage} stage @param {Options} options */
-async function runStage(stage, options) {
-  const first = await runOnce(stage, stage.args ?? [], options)
+/** @param {Stage} stage @param {Result[]} first @param {Options} options */
+async function withRepeats(stage, first, options) {
   const failures = first.filter(isRepeatable).length
   if (!stage.mayRepeat || failures === 0 || failures > repeatedMax || options.stop?.aborted) return first
   options.log(`repeating ${failures} failed ${failures === 1 ? 'test' : 'tests'} alone`)
-  return afterRepeat(first, await runOnce(stage, stage.program.repeatAlone, options))
+  return afterRepeat(first, await runOnce(stage, stage.program.repeatAlone, 0, options))
 }
 
 /**
  * Runs the program of a stage. If no result explains why it failed, that is a failure of its own.
  * @param {Stage} stage
  * @param {string[]} args
+ * @param {number} lane
  * @param {Options} options
  * @returns {Promise<Result[]>}
  */
-async function runOnce({ program, projects, besideEngine }, args, { checkout, env, paths, show, needsDisplay, stop }) {
-  const report = path.join(checkout, 'test-results', `${program.name}.json`)
+async function runOnce({ program, projects, besideEngine }, args, lane, options) {
+  const { checkout, env, paths, show, needsDisplay, stop } = options
+  const folder = path.join(checkout, 'test-results', projects[0])
+  const report = reportIn(folder)
   fs.rmSync(report, { force: true }) // an old report must not be counted
   const display = program.opensWindows && needsDisplay ? ['xvfb-run', '-a', '-s', '-screen 0 1920x1080x24'] : []
   const chosen = projects.map((project) => `--project=${project}`)
@@ -184,7 +206,7 @@ async function runOnce({ program, projects, besideEngine }, args, { checkout, en
   const [command, ...words] = [...around, process.execPath, ...program.command, ...paths, ...chosen, ...args]
   const ended = await run(command, words, {
     cwd: checkout,
-    env: besideEngine ? env : { ...env, ...noEngine },
+    env: { ...env, ...(besideEngine ? {} : noEngine), FAULTLINE_TEST_RESULTS: folder, FAULTLINE_TEST_LANE: `${lane}` },
     timeoutMs: programMsMax,
     show,
     ownGroup: true,

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
 import type { Reporter, SerializedError, TestModule, Vitest } from 'vitest/node'
+import { reportIn, resultsFolder } from './results-folder.mjs'
 import { plain, type Result } from './results.mjs'
 
 export class ResultsFile implements Reporter {
@@ -20,8 +21,8 @@ export class ResultsFile implements Reporter {
         why: explain(error),
       })),
     ]
-    mkdirSync(join(this.root, 'test-results'), { recursive: true })
-    writeFileSync(join(this.root, 'test-results', 'vitest.json'), JSON.stringify(results, null, 2))
+    mkdirSync(resultsFolder(), { recursive: true })
+    writeFileSync(reportIn(resultsFolder()), JSON.stringify(results, null, 2))
   }
 }
 

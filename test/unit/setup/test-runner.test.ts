@@ -11,8 +11,7 @@ const CONFIGS = {
   'vitest.config.ts': `import real from ${JSON.stringify(inRoot('test/vitest.config.ts'))}
     export default { ...real, root: process.cwd(), cacheDir: 'cache' }`,
   'playwright.config.ts': `import real from ${JSON.stringify(inRoot('test/playwright.config.ts'))}
-    const report = { outputFile: process.cwd() + '/test-results/playwright.json' }
-    export default { ...real, testDir: 'e2e', outputDir: 'output', reporter: [['json', report]] }`,
+    export default { ...real, testDir: 'e2e' }`,
 }
 const FS = `import { appendFileSync, existsSync, writeFileSync } from 'node:fs'\n`
 const VITEST = `${FS}import { beforeAll, describe, it } from 'vitest'\nimport fc from 'fast-check'\n`
