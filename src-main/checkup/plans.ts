@@ -31,7 +31,6 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
   const returnMs = Math.max(RETURN_MS_MIN, 2 * basis.faultMs, wholeSeconds(2 * restartMsOf(experiment, basis)))
   const trial = { ...basis, fault: id, lengthMs, returnMs }
   const values = {
-    title: inLine(texts.grammar.labelled(basis.description?.name ?? basis.plan.cluster.system, translated(name))),
     'phases.faults': formatDuration(Math.max(lengthMs, ...timeline.map(({ atMs, forMs }) => atMs + forMs))),
     'phases.recovery': `until recovered or ${formatDuration(returnMs + holdMs + MARGIN_MS)}`,
     'phases.hold': formatDuration(holdMs),
@@ -39,6 +38,8 @@ export function planOf(experiment: Experiment, basis: Basis, settings: Record<st
     ...loweredRates(basis.plan, basis.control),
     ...experiment.values?.(trial),
     ...Object.fromEntries(Object.entries(settings).map(([key, value]) => [`cluster.settings.${key}`, value])),
+    // Last, so that many plans have the same text until here, which is then parsed once.
+    title: inLine(texts.grammar.labelled(basis.description?.name ?? basis.plan.cluster.system, translated(name))),
   }
   const edits = Object.entries(values).map(
     ([path, value]) =>

@@ -14,17 +14,30 @@ import {
 /** No part of a plan is nested more than ten levels deep. */
 export const DEPTH_MAX = 50
 
-let last: { text: string; document: Document | null } = { text: '', document: parseDocument('') }
+/** The texts that were read last have at most so many characters together, unless there is only one. */
+const KEPT_LENGTH_MAX = 200_000
+
+/** By text, in the order of their last use. */
+const kept = new Map<string, Document | null>()
+let keptLength = 0
 
 /**
- * Parses a text once, because checks, forms and edits read the same text one after the other. Callers must not change
+ * Parses a text once, because checks, forms and edits read the same few texts again and again. Callers must not change
  * the document.
  *
  * @returns null if the text is nested more than `DEPTH_MAX` levels deep
  */
 export function readYaml(text: string): Document | null {
-  if (last.text !== text) last = { text, document: parse(text) }
-  return last.document
+  const known = kept.get(text)
+  const document = known === undefined ? parse(text) : known
+  if (!kept.delete(text)) keptLength += text.length
+  for (const oldest of kept.keys()) {
+    if (keptLength <= KEPT_LENGTH_MAX) break
+    kept.delete(oldest)
+    keptLength -= oldest.length
+  }
+  kept.set(text, document)
+  return document
 }
 
 function parse(text: string): Document | null {
