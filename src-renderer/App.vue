@@ -61,7 +61,7 @@ watch(
     if (state === 'gone') live.abandon()
     if (state !== 'running') return
     void runs.load()
-    void examples.load().then(drills.load) // the examples are needed first
+    void examples.load()
     void doctor.load()
     void systems.refresh()
   },

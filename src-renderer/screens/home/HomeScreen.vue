@@ -6,7 +6,6 @@ import ChoiceCard from '../../parts/ChoiceCard.vue'
 import FailureNotice from '../../parts/FailureNotice.vue'
 import NoticeBar from '../../parts/NoticeBar.vue'
 import UnreadableFiles from '../../parts/UnreadableFiles.vue'
-import { course } from '../../stores/course'
 import { drills } from '../../stores/drills'
 import { engine } from '../../stores/engine'
 import { doctor, examples } from '../../stores/lists'
@@ -26,7 +25,7 @@ const failure = computed(() => examples.failure ?? runs.failure)
 onMounted(() => {
   if (engine.status?.state !== 'running') return
   void runs.load()
-  void examples.load().then(drills.load) // the examples are needed first
+  void examples.load()
 })
 
 async function start(plan: string): Promise<void> {
@@ -84,10 +83,7 @@ async function start(plan: string): Promise<void> {
         <button type="button" class="action" @click="navigation.go('compare')">{{ uses.compare.open }}</button>
       </ChoiceCard>
       <ChoiceCard :title="uses.drills.title" :text="uses.drills.text" :icon="iconOf('drills')">
-        <button v-if="course.next" type="button" class="action" @click="drills.show(course.next)">
-          {{ uses.drills.next(course.next.service) }}
-        </button>
-        <button type="button" class="link" @click="drills.show(null)">{{ uses.drills.open }}</button>
+        <button type="button" class="action" @click="drills.show(null)">{{ uses.drills.open }}</button>
         <button type="button" class="link" @click="navigation.go('scenarios')">{{ t.app.nav.scenarios }}</button>
       </ChoiceCard>
     </div>

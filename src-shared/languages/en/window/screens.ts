@@ -26,7 +26,6 @@ export const home = {
     drills: {
       title: 'Train for incidents',
       text: 'A failure is hidden in a running system. Notice it, find its cause and mitigate it, then read your debrief.',
-      next: (drill: string) => `Next: ${drill}`,
       open: 'Choose a drill',
     },
   },

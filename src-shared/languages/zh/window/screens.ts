@@ -27,7 +27,6 @@ export const home: typeof en.home = {
     drills: {
       title: '练习处理事故',
       text: '运行中的系统里藏着一个故障。发现它，找出原因并止损，然后查看复盘。',
-      next: (drill) => `下一场：${drill}`,
       open: '选择演练',
     },
   },
