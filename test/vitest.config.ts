@@ -54,7 +54,8 @@ export default defineConfig({
   define: await mainConstants(),
   test: {
     pool: 'forks',
-    setupFiles: [here('seed.ts'), here('messages.ts')],
+    setupFiles: [here('seed.ts'), here('once.ts')],
+    fsModuleCache: true, // each stage would transform the same thousands of modules again
     // These limits only end tests that hang. On a busy machine, starting a compiler or a cluster takes long.
     testTimeout: 180_000,
     hookTimeout: 180_000,
