@@ -4,7 +4,7 @@
 import { expectAccessible } from './axe'
 import { expectToFit } from './layout'
 import { expect, shoot, testInSharedWindow as test } from './lab'
-import { entry } from './screens'
+import { chooseMore, entry } from './screens'
 
 const ENTRIES = ['Home', 'Systems', 'Experiments', 'Results', 'Drills', 'Settings', 'Help']
 /** The key of each screen, the entry that the navigation highlights for it, and its heading. */
@@ -57,6 +57,6 @@ test('axe finds nothing serious on any screen, nor in the help, and every screen
   await expect(page.getByRole('heading', { name: 'Fault catalogue' })).toBeVisible()
   await page.getByRole('button', { name: '← Help' }).click()
   await page.getByRole('button', { name: '← Back' }).click()
-  await page.getByRole('button', { name: 'Compare' }).click()
+  await chooseMore(page, 'Compare')
   await expect(page.getByRole('slider', { name: 'Longest timeout of configuration 1' })).toBeVisible()
 })

@@ -54,8 +54,9 @@ test('the window brings its own fonts, which the content policy lets load', asyn
   ).toBeGreaterThan(0)
 })
 
-test('Home shows which drill comes next, and opens its brief', async ({ lab: { page } }) => {
-  await page.reload()
-  await page.getByRole('button', { name: 'Next: Tea shop' }).click()
+test('Home leads to the drill that comes next, and to its brief', async ({ lab: { page } }) => {
+  await page.getByRole('button', { name: 'Choose a drill' }).click()
+  await page.getByRole('button', { name: 'Play the first drill' }).click()
+  await expect(page.getByRole('heading', { name: 'Tea shop' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Start', exact: true })).toBeFocused()
 })
