@@ -20,6 +20,8 @@ export const SHOTS = join(ROOT, 'test-results', 'screenshots')
 /** No test reads a screenshot, and all of them take half a minute of processor time. */
 export const isShooting = process.env['FAULTLINE_SCREENSHOTS'] !== undefined
 const CLOSE_MS_MAX = 20_000
+/** A click waits as long as `expect` does. Playwright's settings don't reach Electron's pages. */
+const ACTION_MS_MAX = 120_000
 
 export interface Lab {
   app: ElectronApplication
@@ -100,6 +102,7 @@ async function withWindow(
       XDG_RUNTIME_DIR: data,
     },
   })
+  app.context().setDefaultTimeout(ACTION_MS_MAX)
   const shell = app.process()
   const complaints: string[] = []
   try {

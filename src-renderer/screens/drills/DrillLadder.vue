@@ -61,6 +61,7 @@ const endedEarly = computed(() =>
         {{ drills.attempts.length === 0 ? t.drills.playFirst : t.drills.playNamed(course.next.service) }}
       </button>
     </section>
+    <p v-if="!drills.isKnown && drills.isLoading" class="soft" role="status">{{ t.drills.loading }}</p>
     <EmptyState
       v-if="drills.isKnown && drills.drills.length === 0"
       :title="t.drills.empty"

@@ -33,7 +33,7 @@ const vShown = {
     <HideButton />
   </header>
   <FailureNotice v-if="failure" :failure="failure" />
-  <p v-else-if="!value" class="soft" role="status">{{ say.loading }}</p>
+  <p v-else-if="!value" class="soft" role="status">{{ t.drills.loading }}</p>
   <div v-else class="columns grow">
     <nav v-shown :aria-label="say.title">
       <template v-for="[name, own] in courses" :key="name">

@@ -8,6 +8,7 @@ export const drills = {
   title: 'Drills',
   intro:
     'In a drill, you operate a real system that may fail in a hidden way: find out what is wrong, and keep the service running. It takes about 5 minutes, and a debrief then shows what happened.',
+  loading: 'Reading the drills…',
   playFirst: 'Play the first drill',
   open: 'Open a sealed drill…',
   empty: 'No drills found',

@@ -46,7 +46,6 @@ export const gameDay = {
     reveal: 'Show the truth',
     scenarios: {
       title: 'Scenarios',
-      loading: 'Reading the drills…',
       start: (name: string) => `To lead this one, open “${name}” in the team’s window, and start a game day.`,
       hints: 'Hints',
       brief: 'The team’s brief',

@@ -5,6 +5,7 @@ export const drills: typeof en.drills = {
   drill: '演练',
   title: '故障演练',
   intro: '由你值守一个真实系统，它可能会悄悄出故障：找出问题，保住服务。全程约 5 分钟，结束后复盘整个过程。',
+  loading: '正在读取演练…',
   playFirst: '开始第一场演练',
   open: '打开盲演文件…',
   empty: '没有找到演练',

@@ -45,7 +45,6 @@ export const gameDay: typeof en.gameDay = {
     reveal: '显示真相',
     scenarios: {
       title: '演练剧本',
-      loading: '正在读取演练…',
       start: (name) => `要主持这一场，请在团队的窗口里打开“${name}”，然后开始团队演练。`,
       hints: '提示',
       brief: '团队看到的简介',
