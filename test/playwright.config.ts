@@ -7,7 +7,7 @@ import { reportIn, resultsFolder } from './runner/results-folder.mjs'
 export default defineConfig({
   testDir: inRoot('test/e2e'),
   outputDir: join(resultsFolder(), 'output'),
-  workers: 4, // they mostly wait for clusters
+  workers: 3, // they keep two cores busy; with more, a drill or a fault is over before the test has seen it
   fullyParallel: true, // some files take minutes
   projects: [
     { name: 'e2e', testIgnore: ['*.alone.spec.ts', '*.containers.spec.ts'] },
