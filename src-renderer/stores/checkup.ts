@@ -11,7 +11,7 @@ import { t } from '../i18n'
 import { call, engine, loadable } from './engine'
 import { navigation } from './navigation'
 import { notice, saveFile, valueOf } from './notice'
-import { queue } from './queue'
+import { queue, type Start } from './queue'
 import { createStore } from './store'
 import { followStudies } from './studies'
 import { isSameSystem, systemPage } from './systemPage'
@@ -75,7 +75,7 @@ export const checkup = createStore('checkup', () => {
     const byDefault = usual.value ?? listedIds()
     const only = ids.length === byDefault.length && ids.every((id) => byDefault.includes(id)) ? [] : ids
     const chosen = { ...subject(), only, budgetMs: budgetMs.value ?? undefined }
-    await begin(JSON.stringify(chosen), chosen.system, () => call('checkup:start', chosen))
+    await begin(JSON.stringify(chosen), chosen.system, () => call('checkup:start', chosen), { checkup: chosen })
   }
 
   /** Shows the form for a system. @param chosen a name, or the path of a description */
@@ -111,11 +111,13 @@ export const checkup = createStore('checkup', () => {
     key: string,
     named: string,
     send: () => ReturnType<typeof call<'checkup:start'>>,
+    measures?: Start['measures'],
   ): Promise<void> {
     if (systemPage.shows(named)) systemPage.tab = 'map'
     navigation.go(systemPage.shows(named) ? 'systems' : 'checkup')
     const name = named.split('/').at(-1)!
-    await queue.start({ key, title: texts.grammar.labelled(t.app.nav.checkup, name), stop: 'study:stop' }, send)
+    const title = texts.grammar.labelled(t.app.nav.checkup, name)
+    await queue.start({ key, title, stop: 'study:stop', measures }, send)
   }
 
   /** While a check-up is measuring, its progress fills the screen. A notice then says why another one can't be shown. */

@@ -70,7 +70,9 @@ export const queue = createStore('queue', () => {
     let lengthMs: number | undefined
     try {
       do {
-        const asked = await call('turn:ask', { id, title: what.title.slice(0, TITLE_LENGTH_MAX), lengthMs })
+        const request = { id, title: what.title.slice(0, TITLE_LENGTH_MAX), lengthMs }
+        lengthMs = undefined // the engine writes a file each time that it gets one
+        const asked = await call('turn:ask', request)
         if (entry.isCanceled) return CANCELED
         if (!asked.ok) return asked
         if (asked.value.waiting !== null && entry.waiting === null && what.measures)
