@@ -12,6 +12,7 @@ import LabelsDialog from './parts/LabelsDialog.vue'
 import QueueNotice from './parts/QueueNotice.vue'
 import SavedNotice from './parts/SavedNotice.vue'
 import SideNav from './parts/SideNav.vue'
+import { onWindowFocus } from './parts/focus'
 import TrustDialog from './parts/TrustDialog.vue'
 import { checkup } from './stores/checkup'
 import { comparison } from './stores/comparison'
@@ -50,9 +51,7 @@ onMounted(() =>
 onMounted(() => unsubscribe.push(presenting.watchZoom()))
 onMounted(queue.forgetEarlier)
 /** Files and programs may have changed while another window was used. */
-const refreshSystems = (): void => void (live.isRunning || systems.refresh())
-onMounted(() => window.addEventListener('focus', refreshSystems))
-onBeforeUnmount(() => window.removeEventListener('focus', refreshSystems))
+onWindowFocus(() => live.isRunning || systems.refresh())
 onBeforeUnmount(() => unsubscribe.forEach((off) => off()))
 
 watch(

@@ -13,7 +13,6 @@ import { navigation } from './navigation'
 import { notice, saveFile, valueOf } from './notice'
 import { queue, type Start } from './queue'
 import { createStore } from './store'
-import { followStudies } from './studies'
 import { isSameSystem, systemPage } from './systemPage'
 
 /** Whether a check-up is unfinished, and the engine would continue it. If it would not, the entry has its `refusal`. */
@@ -141,7 +140,7 @@ export const checkup = createStore('checkup', () => {
 
   /** Follows the progress. Returns a function that ends this. */
   function watchProgress(): () => void {
-    return followStudies(list, (sent) => {
+    return window.faultline.onStudy((sent) => {
       if (sent.kind !== 'checkup') return
       const before = progress.value?.study
       if ('now' in sent) {

@@ -14,7 +14,6 @@ import { call } from './engine'
 import { clearNotice, saveFile, valueOf } from './notice'
 import { queue, titleIn } from './queue'
 import { createStore } from './store'
-import { followStudies } from './studies'
 
 const FORECAST_AFTER_MS = 250
 
@@ -83,7 +82,7 @@ export const comparison = createStore('comparison', () => {
 
   /** Follows the progress of measuring. Returns a function that ends this. */
   function watchProgress(): () => void {
-    return followStudies(list, (sent) => {
+    return window.faultline.onStudy((sent) => {
       if (sent.kind === 'checkup') return
       const next = unpacked(sent)
       progress.value = next

@@ -14,6 +14,7 @@ import { type CheckupRow, worstFirst } from '@shared/checkup/checkup'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
 import BackButton from '../../parts/BackButton.vue'
+import { onWindowFocus } from '../../parts/focus'
 import MeasuringPanel from '../../parts/MeasuringPanel.vue'
 import MenuBox from '../../parts/MenuBox.vue'
 import NoticeBar from '../../parts/NoticeBar.vue'
@@ -30,6 +31,7 @@ import WeaknessDrill from './WeaknessDrill.vue'
 const say = texts.checkups.screen
 
 onMounted(checkup.list)
+onWindowFocus(checkup.list) // after an edit, an unfinished one may no longer continue
 
 const document = computed(() => checkup.shown && describeCheckup(checkup.shown))
 

@@ -10,6 +10,7 @@ import { localTime } from '@shared/result/words/numbers'
 import DocumentView from '../../document/DocumentView.vue'
 import { t } from '../../i18n'
 import BackButton from '../../parts/BackButton.vue'
+import { onWindowFocus } from '../../parts/focus'
 import MeasuringPanel from '../../parts/MeasuringPanel.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import SaveMenu from '../../parts/SaveMenu.vue'
@@ -21,6 +22,7 @@ import QuestionForm from './QuestionForm.vue'
 import TrialForm from './TrialForm.vue'
 
 onMounted(comparison.list)
+onWindowFocus(comparison.list) // after an edit, an unfinished one may no longer continue
 
 /** From the page of a system, the screen is about that system only. */
 const isOfSystem = computed(() => navigation.current === 'systems')

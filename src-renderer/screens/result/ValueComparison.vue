@@ -1,6 +1,6 @@
 <!-- Starts the comparison of values for the timeout of a link, from a run that has measured it. -->
 <script setup lang="ts">
-import { computed, onBeforeUnmount, ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { assumedLatencyMs, comparableCall, valuesToCompare } from '@shared/plan/timeout-values'
@@ -8,6 +8,7 @@ import { rangeText, reasonsFor } from '@shared/result/timeouts/advice'
 import { rangeOfSetting } from '@shared/timeouts/range'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import { formatDuration, parseDuration } from '@shared/yaml/units'
+import { onWindowFocus } from '../../parts/focus'
 import PanelBox from '../../parts/PanelBox.vue'
 import { comparison } from '../../stores/comparison'
 import { loadable } from '../../stores/engine'
@@ -36,8 +37,7 @@ const { value: outlook, failure: refusal, isLoading, load } = loadable('comparis
 const look = (): Promise<void> => load({ run: props.run, link: link.value })
 watch([() => props.run, link], look, { immediate: true })
 // The user follows the advice in an editor, and then comes back.
-window.addEventListener('focus', look)
-onBeforeUnmount(() => window.removeEventListener('focus', look))
+onWindowFocus(look)
 
 const timesIn = (typed: string) =>
   typed

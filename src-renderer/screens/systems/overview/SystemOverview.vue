@@ -6,6 +6,7 @@ import { placeOnMap } from '@shared/checkup/document/map'
 import { LINKS } from '../../../document/links'
 import { t } from '../../../i18n'
 import FailureNotice from '../../../parts/FailureNotice.vue'
+import { onWindowFocus } from '../../../parts/focus'
 import { checkup } from '../../../stores/checkup'
 import { live } from '../../../stores/live'
 import { overview } from '../../../stores/overview'
@@ -27,6 +28,7 @@ defineProps<{ nodes: readonly string[]; use: UseSystem; isOutdated?: boolean; sh
 provide(LINKS, { run: (id) => void result.open(id) })
 
 void checkup.list()
+onWindowFocus(checkup.list) // after an edit, an unfinished one may no longer continue
 watch(() => [systemPage.reference, ownSystems.file?.version, checkup.stored, live.isRunning], overview.load, {
   immediate: true,
 })
