@@ -11,7 +11,12 @@ export const presenting = createStore('presenting', () => {
 
   /** Follows the zoom, which the menu changes too. Returns a function that ends this. */
   function watchZoom(): () => void {
-    const load = (): void => void read.load({})
+    let ratio: number | undefined
+    // The zoom changes this ratio, and dragging the window's edge doesn't.
+    const load = (): void => {
+      if (ratio !== window.devicePixelRatio) void read.load({})
+      ratio = window.devicePixelRatio
+    }
     load()
     window.addEventListener('resize', load)
     return () => window.removeEventListener('resize', load)
