@@ -12,6 +12,15 @@ import { acceptedBy, checkupsOf, identityOf } from './history'
 /** Bounds the results that are read for each choice of values. Older ones have long been superseded. */
 const RUNS_MAX = 50
 
+interface WrittenCluster {
+  system?: string
+  settings?: object
+  env?: object
+}
+
+/** by run. Its plan never changes, so it is parsed only once */
+const clustersOfRuns = new Map<string, WrittenCluster>()
+
 /**
  * Returns one for each choice of values, the one with the newest check-up first. The default values always have one.
  * @param system a name, or the whole path of a file
@@ -51,10 +60,10 @@ export function overviewsOf(store: Store, system: string): Overview[] {
 /** Whether a run had no load, belongs to no study, and has changed no setting or variable of the system. */
 function isSingleRunOf(identity: string, { run, part_of: study, figures }: RunSummary, store: Store): boolean {
   if (study !== undefined || figures?.availability !== null) return false
-  const { cluster = {} } = (readYaml(store.loadHeader(run).header.planText)?.toJS() ?? {}) as WrittenPlan
+  const cluster = clustersOfRuns.get(run) ?? clusterIn(store.loadHeader(run).header.planText)
+  clustersOfRuns.set(run, cluster)
   return !cluster.settings && !cluster.env && identityOf(cluster.system ?? '') === identity
 }
 
-interface WrittenPlan {
-  cluster?: { system?: string; settings?: object; env?: object }
-}
+const clusterIn = (planText: string): WrittenCluster =>
+  (readYaml(planText)?.toJS() as { cluster?: WrittenCluster } | null | undefined)?.cluster ?? {}
