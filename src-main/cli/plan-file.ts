@@ -47,11 +47,11 @@ export function readPlanWithSets(file: string, sets: readonly string[]): string 
     ? { text: written, notes: [] }
     : withOwnSystem(written, folderOf(file), resolve('.'))
   for (const one of notes) note(translated(one))
-  return withValues(text, sets, systemsOf(file))
+  return withAssignments(text, sets, systemsOf(file))
 }
 
 /** @throws FaultlineError for a path that a plan doesn't have */
-export function withValues(text: string, sets: readonly string[], systems: Systems): string {
+export function withAssignments(text: string, sets: readonly string[], systems: Systems): string {
   if (sets.length === 0) return text
   const changed = setValues(text, sets, systems)
   if ('text' in changed) return changed.text

@@ -3,7 +3,7 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import type { Plan } from '@shared/plan/plan'
 import { summaryOf } from '@shared/result/outcome'
-import { currentText, leftText, wholeSeconds } from '@shared/result/words/study-progress'
+import { currentText, estimateText, leftText } from '@shared/result/words/study-progress'
 import type { LiveFrame } from '@shared/run/live'
 import type { StudyProgress, StudyRun } from '@shared/run/studies/study'
 import type { RunListener } from '../studies/run-study'
@@ -77,7 +77,7 @@ export async function performStudy<Result extends object>(
   if (isInterrupted) study.stop('person')
   await study.begin()
   const { kind, done, of, leftMs } = study.progress
-  progress.line(say.estimate(kind, of - done, leftMs === null ? null : wholeSeconds(leftMs)))
+  progress.line(say.estimate(kind, of - done, leftMs === null ? null : estimateText(leftMs)))
   await study.execute()
   return study
 }

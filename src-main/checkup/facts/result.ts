@@ -65,13 +65,13 @@ export function earlyWeaknesses(soFar: Timeouts, basis: Basis): Pick<Weakness, '
   return [...Map.groupBy(found, idOf)].flatMap(([id, alike]) => {
     const quoted = quotedOf(alike)
     const isAccepted = [id, ...alike.flatMap(otherIdsOf)].some((one) => accepted.includes(one))
-    return quoted.isExpected || isAccepted ? [] : { id, title: quoted.title, ...placeOnMap(quoted) }
+    return quoted.isExpected || isAccepted ? [] : { id, title: quoted.title, ...placeOfFact(quoted) }
   })
 }
 
 const idOf = ({ kind, place }: Fact): string => `${kind}:${place}`
 
-const placeOnMap = ({ kind, link }: Fact): Pick<Weakness, 'link' | 'service'> =>
+const placeOfFact = ({ kind, link }: Fact): Pick<Weakness, 'link' | 'service'> =>
   kind === 'hard-dependency' ? { service: calleeOf(link) } : { link, service: callerOf(link) }
 
 /** A discovery is quoted before what is expected, and a fault on the blamed link before one further in. */
@@ -102,7 +102,7 @@ function weaknessOf(facts: Facts, alike: Fact[], ids: string[], run: string): { 
       ...{ id, ...(otherIds.length > 0 && { other_ids: otherIds }), kind, title, sentence },
       advice: quoted.advice ?? message.weaknesses.advice[kind],
       ...{ finding, confirmed: true, shown_by: [{ row, finding }], run, requests },
-      ...placeOnMap(quoted),
+      ...placeOfFact(quoted),
       ...(isExpected && { is_expected: true }),
       ...(logged && { logged }),
       ...{ retest, under_load: underLoad },

@@ -137,7 +137,7 @@ function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt,
       ...(others.length > 0 && { other_ids: others }),
       ...(advice && { advice }),
       sentence: message.grammar.sentences([...found.seen, ...closedByLab(one), ...(caveat ? [caveat] : [])]),
-      ...{ ...shown, run: report.run, requests, ...placeOnMap(found, requests, one) },
+      ...{ ...shown, run: report.run, requests, ...blamedPlace(found, requests, one) },
       ...(error && { error: error.error }),
       ...(found.isExpected && { is_expected: true }),
       ...(logged && { logged }),
@@ -152,7 +152,7 @@ function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt,
 }
 
 /** Where nothing is blamed, the place is what was broken, or else the service that gets the requests. */
-function placeOnMap({ link, service }: Explanation, requests: string[], one: Case): Pick<Weakness, 'link' | 'service'> {
+function blamedPlace({ link, service }: Explanation, requests: string[], one: Case): Pick<Weakness, 'link' | 'service'> {
   const { broken, basis } = one
   if (link || service) return { ...(link && { link }), ...(service && { service }) }
   if (!has(basis.plan, 'services')) return {}

@@ -29,7 +29,7 @@ import { chosenDrill, isCheckup, listFindings } from '../chosen-drill'
 import { onInterrupt } from '../interrupt'
 import { aligned, definitionList } from '../layout'
 import { flag, optional, optionalWord } from '../options'
-import { planOptions, withValues } from '../plan-file'
+import { planOptions, withAssignments } from '../plan-file'
 import { serviceStateText } from '../progress'
 import { terminalSummary } from '../summary'
 import { trustOption, trustSystemOf } from '../trust'
@@ -81,7 +81,7 @@ export const drill = verb({
       return EXIT.held
     }
     const allowConcurrent = options['allow-concurrent']
-    const change: PlanChange = (text, systems) => withValues(text, options.set, systems)
+    const change: PlanChange = (text, systems) => withAssignments(text, options.set, systems)
     const chosen = await chosenDrill(name, archive, change, options)
     const { plan } = parsePlan(chosen.text, systemsFrom('.'))
     if (plan) await trustSystemOf(plan, options.trust) // otherwise, its start says what is missing

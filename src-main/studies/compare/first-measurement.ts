@@ -21,7 +21,7 @@ import type { DataFolder } from '../../lab/processes/paths'
 import { checkedPlan } from '../../plans/system-plan'
 import { Run } from '../../run/run'
 import type { Store } from '../../store/store'
-import { changedSince, withOuterLinks, withValues } from './timeout-values'
+import { changedSince, withOuterLinks, withPlanValues } from './timeout-values'
 
 const { errors, first: say } = message.timeoutValues
 
@@ -96,7 +96,7 @@ function narrowed(planText: string, plan: Plan, { links, requests }: Timeouts, l
     planText,
     ['timeouts.ask', 'timeouts.budget'].map((path) => (now: string) => removeValue(now, path)),
   )
-  return withValues(whole, {
+  return withPlanValues(whole, {
     'timeouts.links': [...new Set([...withOuterLinks(link, plan), ...sharing])],
     ...(using.length > 0 && { 'timeouts.requests': using }),
   })

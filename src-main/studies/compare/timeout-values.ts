@@ -116,7 +116,7 @@ export function prepareValues({ run, timeouts }: Report, measuredText: string, w
   const latencyMs = latenciesMs[link]!
   // If the service ignores a value, the lab still sees today's timeout.
   const longestMs = Math.ceil(1.2 * Math.max(setting.value_ms, ...timesMs)) + 1_000
-  const planText = withValues(measuredText, {
+  const planText = withPlanValues(measuredText, {
     title: texts.timeoutValues.title(link),
     'timeouts.links': [link],
     'timeouts.requests': [call.request],
@@ -149,7 +149,7 @@ export function configurationsOf({ question: { setting, values }, planText }: Pr
   return values.map(({ value, value_ms }) => ({
     name: formatDuration(value_ms),
     settings: { [path]: value },
-    ...checkedPlan(withValues(planText, { [path]: /^\d+$/.test(value) ? Number(value) : value }), homedir()),
+    ...checkedPlan(withPlanValues(planText, { [path]: /^\d+$/.test(value) ? Number(value) : value }), homedir()),
   }))
 }
 
@@ -164,7 +164,7 @@ export function valuesStudy(
 }
 
 /** Returns the plan with these values, by path. @throws FaultlineError if it has no place for one */
-export function withValues(text: string, values: Record<string, unknown>): string {
+export function withPlanValues(text: string, values: Record<string, unknown>): string {
   const assignments = Object.entries(values).map(([path, value]) => `${path}=${JSON.stringify(value)}`)
   const set = setValues(text, assignments, systemsFrom(homedir()))
   if ('refused' in set) throw refusal(set.refused)

@@ -5,13 +5,14 @@ import { grammar } from '@shared/languages'
 import { FAULT_EFFECTS } from '@shared/plan/templates/first-plan'
 import { t } from '../../i18n'
 import { question } from '../../stores/question'
+import { placeLabel } from '../live/placeMenu'
 
 const SLOW_MS = { min: 1, max: 10_000 }
 
 const say = t.study.faults
 const rows = computed(() =>
   Array.from(
-    Map.groupBy(question.offered, ({ caller, callee }) => (caller === null ? callee : `${caller} → ${callee}`)),
+    Map.groupBy(question.offered, ({ caller, callee }) => placeLabel(caller === null ? callee : { from: caller, to: callee })),
     ([link, faults]) => ({ link, cells: FAULT_EFFECTS.map((effect) => faults.find((one) => one.effect === effect)) }),
   ),
 )

@@ -9,7 +9,7 @@ import type { CallGraph } from '@shared/services/service'
 import { useSizePx } from '../../charts/axis'
 import { t } from '../../i18n'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'
-import { linkName, type MapPlace, usePlaceMenu } from './placeMenu'
+import { type MapPlace, placeLabel, usePlaceMenu } from './placeMenu'
 import ServiceBox from './ServiceBox.vue'
 
 const props = defineProps<{
@@ -45,8 +45,8 @@ const links = computed(() =>
     const reasons = link.faults.map(({ text }) => text)
     return {
       ...link,
-      title: titled(linkName(link), reasons),
-      button: button({ from: link.from, to: link.to }, linkName(link)),
+      title: titled(placeLabel(link), reasons),
+      button: button({ from: link.from, to: link.to }, placeLabel(link)),
     }
   }),
 )

@@ -27,7 +27,7 @@ export function faultMenu(at: MapPlace): MenuItem[] {
     (fault) => fault.state === 'active' && live.manual.includes(fault.id) && actsAt(fault, at, frame),
   )
   return [
-    ...offeredFaults(frame, at, live.inject),
+    ...faultMenuItems(frame, at, live.inject),
     ...deployItems(frame, at),
     ...active.map(({ id }, i) => ({
       text: t.live.actions.end(id),
@@ -38,7 +38,7 @@ export function faultMenu(at: MapPlace): MenuItem[] {
 }
 
 /** Lists the faults that the system allows at a place. */
-export const offeredFaults = (
+export const faultMenuItems = (
   frame: LiveFrame,
   at: MapPlace,
   inject: (fault: RequestOf<'run:inject'>) => unknown,

@@ -8,11 +8,11 @@ import type { MenuItem } from '../../parts/MenuBox.vue'
 /** On the map of services, `node` can be a service, and a link is between services or begins at `USERS`. */
 export type MapPlace = { node: string } | { from: string; to: string }
 
-export const linkName = ({ from, to }: { from: string; to: string }): string =>
-  `${from === USERS ? texts.liveServices.users : from} → ${to}`
-
-/** Returns `web → db` for `web->db`, and the name of a service as it is. */
-export const arrowed = (place: string): string => place.replace('->', ' → ')
+/** Returns `web → db` for that link or for `web->db`, and the name of a node or a service as it is. */
+export function placeLabel(at: MapPlace | string): string {
+  const ends = typeof at === 'string' ? at.split('->') : 'node' in at ? [at.node] : [at.from, at.to]
+  return ends.map((end) => (end === USERS ? texts.liveServices.users : end)).join(' → ')
+}
 
 /** @param menuOf returns what can be done to a node or a link; nothing = it has no menu */
 export function usePlaceMenu(menuOf: (at: MapPlace) => readonly MenuItem[]) {
@@ -25,7 +25,7 @@ export function usePlaceMenu(menuOf: (at: MapPlace) => readonly MenuItem[]) {
     opener = event.currentTarget as HTMLElement | SVGElement
     const { x, y, width, height } = opener.getBoundingClientRect()
     menu.value = {
-      title: 'node' in at ? at.node : linkName(at),
+      title: placeLabel(at),
       items: menuOf(at),
       style: { position: 'fixed', left: `${x + width / 2}px`, top: `${y + height / 2}px` },
     }

@@ -11,7 +11,7 @@ import type { MenuItem } from '../../parts/MenuBox.vue'
 import PanelBox from '../../parts/PanelBox.vue'
 import { master } from '../../stores/master'
 import ClusterMap from '../live/ClusterMap.vue'
-import { offeredFaults } from '../live/faultMenu'
+import { faultMenuItems } from '../live/faultMenu'
 import LiveCharts from '../live/LiveCharts.vue'
 import LiveStrip from '../live/LiveStrip.vue'
 import NodeTable from '../live/NodeTable.vue'
@@ -32,7 +32,7 @@ const ofServices = computed(() => props.frame.capabilities.includes('services'))
 const canAdd = computed(() => master.isPlaying && props.view.isStarted)
 
 const menuOf = (at: MapPlace): MenuItem[] =>
-  canAdd.value ? offeredFaults(props.frame, at, (fault) => master.move({ kind: 'add-fault', ...fault })) : []
+  canAdd.value ? faultMenuItems(props.frame, at, (fault) => master.move({ kind: 'add-fault', ...fault })) : []
 </script>
 
 <template>

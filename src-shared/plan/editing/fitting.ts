@@ -93,7 +93,7 @@ export function withTarget(
   systems: Systems,
   path?: 'client' | null,
 ): string {
-  const placed = withValues(text, entry, { target, ...(path !== undefined && { path }) })
+  const placed = withEntryKeys(text, entry, { target, ...(path !== undefined && { path }) })
   const fault = findFault(valueAt(text, `${entry}.fault`))
   const offered = fault ? offersFor(text, systems).entries(fault.kind, valuesAt(placed, entry, ['target', 'path'])) : []
   return fitEntry(placed, entry, offered, systems, errorsIn(text, systems)) ?? placed
@@ -109,7 +109,7 @@ function fitEntry(
   for (const values of offered) {
     const { target = null } = values
     for (const changes of [{ target }, values]) {
-      const valid = corrected(withValues(text, entry, changes), entry, systems, { former })
+      const valid = corrected(withEntryKeys(text, entry, changes), entry, systems, { former })
       if ('text' in valid) return valid.text
     }
   }
@@ -117,7 +117,7 @@ function fitEntry(
 }
 
 /** Sets keys of an entry, and removes those that are null. */
-export const withValues = (text: string, entry: string, values: Readonly<Record<string, string | null>>): string =>
+export const withEntryKeys = (text: string, entry: string, values: Readonly<Record<string, string | null>>): string =>
   applyEdits(
     text,
     Object.entries(values).map(([key, value]): Edit =>

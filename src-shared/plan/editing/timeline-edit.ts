@@ -17,7 +17,7 @@ import { phaseTimes } from '../time/phases'
 import { writtenText } from '../../yaml/source'
 import { readYaml } from '../../yaml/yaml'
 import { addItem, applyEdit, applyEdits, type EditResult, setValue, valueAt } from '../../yaml/edit'
-import { withValues } from './fitting'
+import { withEntryKeys } from './fitting'
 import { corrected, entryText, type EntryValues, errorsIn, offersFor, valuesAt } from './offers'
 import type { FaultBar } from './preview'
 
@@ -77,7 +77,7 @@ export const changedFault =
     const cleared = Object.fromEntries(former.map((key) => [key, null]))
     const place = valuesAt(text, entry, ['target', ...('path' in parameters ? ['path'] : [])])
     const change = (now: string, values: EntryValues): EditResult =>
-      replacing(now, withValues(now, entry, { fault, target: null, ...cleared, ...values }))
+      replacing(now, withEntryKeys(now, entry, { fault, target: null, ...cleared, ...values }))
     const hasPlace = 'target' in place && targets !== 'groups'
     return firstValid(text, { entry, fault, place: hasPlace ? place : undefined }, [change], systems)
   }

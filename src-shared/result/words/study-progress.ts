@@ -15,6 +15,6 @@ export function currentText({ kind, done, of }: Pick<StudyProgress, 'kind' | 'do
   return say.current(kind, number, OPEN_ENDED.includes(kind) && number >= of ? null : of)
 }
 
-export const wholeSeconds = (ms: number): string => duration(Math.ceil(ms / 1_000) * 1_000)
+export const estimateText = (ms: number): string => duration(Math.ceil(ms / 1_000) * 1_000)
 
-export const leftText = (leftMs: number): string => (leftMs > 0 ? say.left(wholeSeconds(leftMs)) : say.overdue)
+export const leftText = (leftMs: number): string => (leftMs > 0 ? say.left(estimateText(leftMs)) : say.overdue)

@@ -10,7 +10,7 @@ import { withAcceptance } from '@shared/descriptions/editing/accepted'
 import { parsePlan } from '@shared/plan/parse'
 import { linkNames } from '@shared/plan/topology/services'
 import { readSystem, systemsFrom } from '../../../src-main/applications/loading/read-system'
-import { breakingPlan, faultsOnLink } from '../../../src-renderer/screens/systems/overview/breaking'
+import { breakingPlan, actionsOnLink } from '../../../src-renderer/screens/systems/overview/breaking'
 import { judgeCheckupRecord, judgeRecord } from '../../records/judged'
 
 describe('the figures of a link', () => {
@@ -117,7 +117,7 @@ it.each(['shop', 'ticket-shop'])('each fault that is offered for a link of %s gi
   const { description } = readSystem(system, '.').found
   const services = description.services.map(({ name, calls }) => ({ name, calls: calls.map(({ to }) => to) }))
   const plans = linkNames({ services }).flatMap((link) =>
-    faultsOnLink(link, description).map((fault) => breakingPlan(system, description, link, fault)),
+    actionsOnLink(link, description).map((fault) => breakingPlan(system, description, link, fault)),
   )
   expect(plans.length).toBeGreaterThan(20)
   const errorsOf = (text: string) =>

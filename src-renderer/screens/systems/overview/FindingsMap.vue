@@ -11,7 +11,7 @@ import { linkText } from '@shared/result/timeouts/phrases'
 import type { CallGraph } from '@shared/services/service'
 import { useSizePx } from '../../../charts/axis'
 import { t } from '../../../i18n'
-import { arrowed } from '../../live/placeMenu'
+import { placeLabel } from '../../live/placeMenu'
 import ServiceBox from '../../live/ServiceBox.vue'
 import type { MapFindings } from './marks'
 
@@ -48,7 +48,7 @@ function marksAt(place: string) {
     ),
   }))
   if (rest.length === 0) return marks
-  const more = button(t.overview.moreMarks(rest.length, arrowed(place)), false, () => emit('place', place))
+  const more = button(t.overview.moreMarks(rest.length, placeLabel(place)), false, () => emit('place', place))
   return [...marks, { key: place, sign: `+${rest.length}`, tone: rest[0]!.tone, button: more }]
 }
 
@@ -122,9 +122,9 @@ const stateOf = (name: string) => ({
             v-if="plate"
             :class="['plate', stateOf(name), { faint: !plate.isMeasured }]"
             :transform="`translate(${centre.x + (plate.widthPx - plate.textPx) / 2} ${centre.y})`"
-            v-bind="placeButton(name, grammar.labelled(arrowed(name), plate.text))"
+            v-bind="placeButton(name, grammar.labelled(placeLabel(name), plate.text))"
           >
-            <title>{{ arrowed(name) }}</title>
+            <title>{{ placeLabel(name) }}</title>
             <rect :x="-plate.textPx / 2" y="-10" :width="plate.textPx" height="20" rx="10" />
             <text y="4">{{ plate.text }}</text>
           </g>

@@ -12,11 +12,11 @@ import { live } from '../../../stores/live'
 import { overview } from '../../../stores/overview'
 import { result } from '../../../stores/result'
 import { systemPage } from '../../../stores/systemPage'
-import { arrowed } from '../../live/placeMenu'
+import { placeLabel } from '../../live/placeMenu'
 import ValueComparison from '../../result/ValueComparison.vue'
 import { start } from '../../plans/start'
 import type { UseSystem } from '../actions'
-import { breakingPlan, faultsOnLink } from './breaking'
+import { breakingPlan, actionsOnLink } from './breaking'
 import EntryButton from './EntryButton.vue'
 
 const props = defineProps<{ link: string; entries: readonly Entry[]; use: UseSystem }>()
@@ -28,7 +28,7 @@ const { value: model } = loaded('run:result', () => (measured.value ? { run: mea
 const timeouts = computed(() => model.value?.report.timeouts)
 
 const faults = computed(() =>
-  faultsOnLink(props.link, systemPage.description!).map((fault) => ({
+  actionsOnLink(props.link, systemPage.description!).map((fault) => ({
     text: t.live.actions[fault.label],
     run: () =>
       props.use(({ reference, description }) => start(breakingPlan(reference, description!, props.link, fault))),
@@ -39,7 +39,7 @@ const faults = computed(() =>
 <template>
   <header class="flexible gap-3">
     <div class="grow">
-      <h2>{{ arrowed(link) }}</h2>
+      <h2>{{ placeLabel(link) }}</h2>
       <p v-if="measured" class="flexible gap-3 soft small">
         {{ say.measured(localTime(measured.started)) }}
         <button type="button" class="link" @click="result.open(measured.run)">{{ t.overview.weakness.openRun }}</button>

@@ -7,7 +7,7 @@ import { linkNames } from '@shared/plan/topology/services'
 import type { CallGraph } from '@shared/services/service'
 import { t } from '../../../i18n'
 import { overview } from '../../../stores/overview'
-import { arrowed } from '../../live/placeMenu'
+import { placeLabel } from '../../live/placeMenu'
 import EntryButton from './EntryButton.vue'
 
 /** `show`: reveals it in the text of the description; absent = the system is built in */
@@ -35,7 +35,7 @@ const links = computed(() =>
     <h3>{{ t.overview.service.links }}</h3>
     <ul>
       <li v-for="link in links" :key="link">
-        <button type="button" class="link" @click="overview.chosen = { place: link }">{{ arrowed(link) }}</button>
+        <button type="button" class="link" @click="overview.chosen = { place: link }">{{ placeLabel(link) }}</button>
       </li>
     </ul>
   </div>

@@ -4,10 +4,10 @@ import type { Description } from '@shared/descriptions/description'
 import { firstPlan } from '@shared/plan/templates/first-plan'
 import { asYaml } from '@shared/yaml/edit'
 import { t } from '../../../i18n'
-import { arrowed } from '../../live/placeMenu'
+import { placeLabel } from '../../live/placeMenu'
 import { type Action, onLink } from '../../live/serviceActions'
 
-export function faultsOnLink(link: string, description: Description): Action[] {
+export function actionsOnLink(link: string, description: Description): Action[] {
   const called = description.services.find(({ name }) => name === calleeOf(link))
   return called ? onLink(callerOf(link), called.name, called) : []
 }
@@ -16,6 +16,6 @@ export function faultsOnLink(link: string, description: Description): Action[] {
 export function breakingPlan(reference: string, description: Description, link: string, action: Action): string {
   const { label, fault, target, values } = action
   const keys = Object.entries({ fault, target, ...values }).map(([key, value]) => `${key}: ${asYaml(value)}`)
-  const title = t.overview.link.breakTitle(arrowed(link), t.live.actions[label])
+  const title = t.overview.link.breakTitle(placeLabel(link), t.live.actions[label])
   return firstPlan(description, reference, title, [], [{ id: `${fault}-1`, fault: keys.join(', ') }])
 }
