@@ -2,6 +2,7 @@
  * Reads the metrics of each node for a trainee. Its input is what monitoring would collect: health checks, the nodes'
  * own reports, and the answers that clients and services get. It knows nothing of the faults.
  */
+import { calleeOf } from '@shared/call-by-call/settings'
 import type { LiveFrame } from '@shared/run/live'
 import type { NodeReading } from '@shared/run/drills/node-readings'
 import { innerOf, type NodeSample, type ProbeReading } from '@shared/run/records/event'
@@ -102,7 +103,7 @@ function insideOf(reports: readonly NodeSample[], earlier: NodeSample | null): V
 /** With several callers, the time is the median of the slowest link. */
 function callsTo(service: string, node: string, calls: LiveFrame['calls']): Values {
   const links = calls
-    .filter(({ link }) => link.endsWith(`->${service}`))
+    .filter(({ link }) => calleeOf(link) === service)
     .map((all) => ({ ...all, ...all.replicas?.[node] }))
   if (links.length === 0) return {}
   const isUncounted = links.some(({ perS, bytesPerS }) => perS === null && bytesPerS > 0)

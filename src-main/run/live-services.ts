@@ -1,4 +1,5 @@
 /** Live figures of each named request, and of each link between services. Both count what has ended. */
+import { calleeOf } from '@shared/call-by-call/settings'
 import { type LiveFrame, RECENT_MS } from '@shared/run/live'
 import { has } from '@shared/plan/capabilities'
 import { requestsSent, type WorkloadRequest } from '@shared/workload/workload'
@@ -91,7 +92,7 @@ export class ServiceWindow {
           medianMs: isRead ? median(awaited.map(({ tookMs }) => tookMs)) : null,
         }
       }
-      const nodes = this.services.find(({ name }) => link.endsWith(`->${name}`))?.nodes ?? []
+      const nodes = this.services.find(({ name }) => calleeOf(link) === name)?.nodes ?? []
       const toNode = (node: string) => [node, figures(ended.filter(({ replica }) => replica === node))] as const
       return {
         link,

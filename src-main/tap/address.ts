@@ -1,5 +1,6 @@
 /** The port at which one caller reaches a service. Connections take turns among the replicas that listen. */
 import type { Socket } from 'node:net'
+import { calleeOf } from '@shared/call-by-call/settings'
 import { traitsOf } from '@shared/protocols/protocols'
 import { Gate, type GateSetting, type GateState, mildest, stateBefore } from './relay/gate'
 import type { TappedConnection } from './connection'
@@ -66,7 +67,7 @@ export class Address {
     const { link, speaks } = this.config
     const isOfInterest = link !== null || (speaks !== 'routed' && traitsOf(speaks).callsApplication)
     const call: Recording['call'] = (one) => this.recording.call({ ...one, replica: node })
-    const recording = link?.endsWith(`->${node}`) ? this.recording : { ...this.recording, call }
+    const recording = link && calleeOf(link) === node ? this.recording : { ...this.recording, call }
     const connection = route.accept(socket, target, isOfInterest ? speaks : null, recording)
     if (!this.config.followsLeader) return
     this.toLeader.add(connection)

@@ -3,6 +3,7 @@
  * by themselves, and when all have started. `Startup` can't decide that, since it expects what a survey has found.
  */
 import { setTimeout as delay } from 'node:timers/promises'
+import { callerOf } from '@shared/call-by-call/settings'
 import { errorText } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import type { Message, Text } from '@shared/languages/text'
@@ -199,7 +200,7 @@ export class ProjectWatch {
 
   private hasCalled({ service }: Watched): boolean {
     const { name } = service
-    const isDirect = [...this.direct.values()].some(({ link }) => link.startsWith(`${name}->`))
+    const isDirect = [...this.direct.values()].some(({ link }) => callerOf(link) === name)
     return isDirect || this.containers.links.seen().some(({ from }) => from === name)
   }
 

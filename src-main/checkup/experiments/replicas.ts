@@ -1,4 +1,5 @@
 /** The experiments on the replicas of a service that is no cluster, and on workers: they die, freeze, or are slow. */
+import { callerOf } from '@shared/call-by-call/settings'
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { linkTraits } from '@shared/run/figures/impact'
@@ -54,7 +55,7 @@ function atWork(dies: Experiment, subject: Subject, control: Report | null): Exp
   const { name } = subject.service
   const used = (control?.links ?? []).filter(
     ({ link, periods }) =>
-      link.startsWith(`${name}->`) && periods[0]?.sent_bytes && !control!.unused_links?.includes(link),
+      callerOf(link) === name && periods[0]?.sent_bytes && !control!.unused_links?.includes(link),
   )
   // Its jobs come over one of the others, or from the same database.
   const link = (

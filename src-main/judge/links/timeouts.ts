@@ -4,6 +4,7 @@
  * A closed connection alone proves no timeout: the caller may have been killed, the run may have ended, or its own
  * client may have left. Only the other waits count, and only if most of them took about the same time.
  */
+import { calleeOf } from '@shared/call-by-call/settings'
 import { faultOf } from '@shared/plan/faults'
 import { sendable } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
@@ -70,7 +71,7 @@ export function ownGiveUps(
         : [],
     ),
     ...all
-      .filter(({ link }) => link.endsWith(`->${caller.name}`))
+      .filter(({ link }) => calleeOf(link) === caller.name)
       .flatMap((upstream) => upstream.unusual.filter(({ ending }) => ending === 'given-up' || ending === 'cut'))
       .map((call) => ({ fromMs: call.atMs, toMs: endOf(call) })),
   ].sort((a, b) => a.toMs - b.toMs)

@@ -1,4 +1,5 @@
 /** Checks that the faults of a plan can act on its services and their links. */
+import { calleeOf } from '../../call-by-call/settings'
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
 import { traitsOf } from '../../protocols/protocols'
@@ -136,7 +137,7 @@ function refusalOfLinks(plan: Plan, spec: FaultSpec): Refusal | null {
 function refusalOfProtocol({ cluster }: Plan, { fault, values, target }: FaultSpec, hook: CallHook): Refusal {
   const protocols = protocolsOf(hook, values)
   const known = linkNames(cluster).filter((link) =>
-    cluster.services.some(({ name, speaks }) => maySpeak(speaks, protocols) && link.endsWith(`->${name}`)),
+    cluster.services.some(({ name, speaks }) => maySpeak(speaks, protocols) && calleeOf(link) === name),
   )
   const [reason] = Object.entries(faultOf(fault).parameters).flatMap(([name, { options }]) => {
     const isWiderWith = (other: unknown) =>

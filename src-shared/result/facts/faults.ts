@@ -1,4 +1,5 @@
 /** The facts of each fault that took effect. Times are in ms since load start. */
+import { calleeOf } from '../../call-by-call/settings'
 import { type Fault, findFault } from '../../plan/faults'
 import { statusName } from '../../protocols/protocols'
 import type { BadRequests } from '../../run/figures/bad-requests'
@@ -104,6 +105,6 @@ function listBadGroups(id: string, span: Interval | undefined, model: FactSource
 /** Returns the protocol of the calls to a fault's target, such as `web->pay`, `pay` or the replica `pay2`. */
 function protocolTo(target: string, links: readonly LinkResult[]): LinkResult['protocol'] {
   const called = target.split('>').at(-1)!.trim()
-  const linkTo = (name: string) => links.find(({ link }) => link.endsWith(`->${name}`))
+  const linkTo = (name: string) => links.find(({ link }) => calleeOf(link) === name)
   return (linkTo(called) ?? linkTo(called.slice(0, -1)))?.protocol
 }
