@@ -2,19 +2,14 @@
  * The plan in which values of a described system are compared. The user chooses its faults, link by link. Its
  * expectations ask what a timeout can give: a slow answer still arrives, and nobody waits long for one that never does.
  */
-import { type Description, namedRequestsOf, servicesOf } from '../../descriptions/description'
-import { isMixed } from '../../descriptions/named/request'
+import { type Description, servicesOf } from '../../descriptions/description'
 import { settingsUsedBy } from '../../descriptions/setting-use'
 import { applyEdits, removeValue, setValue } from '../../yaml/edit'
 import { formatDuration } from '../../yaml/units'
-import { type FaultEffect, firstPlan, type OfferedFault } from './first-plan'
+import { FAULT_S, firstPlan, type OfferedFault, recovers, scheduleFaults, staysAvailable } from './first-plan'
 
 /** the latency of a slow link, unless the user states another */
 export const USUAL_SLOW_MS = 200
-
-const FAULT_S_MIN = 4
-/** Success has to last for 5 s to count as recovered. */
-const PAUSE_S = 8
 
 /** Returns the services that get the variable or setting at this path of a plan. */
 export function servicesReading(path: string, description: Description): string[] {
@@ -45,25 +40,19 @@ export function planToCompare(
   const { waitsMs } = description.promises
   const waits = formatDuration(waitsMs)
   // A fault, or a client, that ends before the promised time would hide a longer wait.
-  const faultS = Math.max(FAULT_S_MIN, Math.ceil((2 * waitsMs) / 1_000))
-  const requests = namedRequestsOf(description).filter(isMixed)
-  const expectations = (id: string, effect: FaultEffect): string[] =>
+  const faultS = Math.max(FAULT_S, Math.ceil((2 * waitsMs) / 1_000))
+  const { entries, lengthS } = scheduleFaults(faults, faultS)
+  const expectations = faults.flatMap(({ id, effect }) =>
     effect === 'slow'
-      ? (requests.length > 0 ? requests.map(({ name }) => ` op: ${name},`) : ['']).map(
-          (op) => `{ metric: availability,${op} fault: ${id}, during: fault, is: ">= 99%" }`,
-        )
-      : [
-          `{ metric: response.max, fault: ${id}, during: fault, is: "<= ${waits}" }`,
-          `{ metric: recovery.from_heal, fault: ${id}, is: "<= 3s" }`,
-        ]
+      ? staysAvailable(id, description)
+      : [`{ metric: response.max, fault: ${id}, during: fault, is: "<= ${waits}" }`, recovers(id)],
+  )
   const values = {
     'load.client.readTimeout': `${faultS}s`,
-    'phases.faults': `${Math.max(0, faults.length - 1) * (faultS + PAUSE_S) + faultS}s`,
+    'phases.faults': `${lengthS}s`,
     slos: `[{ name: availability, objective: 99%, good: { within: ${waits} } }]`,
-    timeline: list(
-      faults.map(({ id, fault }, at) => `{ id: ${id}, at: ${at * (faultS + PAUSE_S)}s, for: ${faultS}s, ${fault} }`),
-    ),
-    expect: list(faults.flatMap(({ id, effect }) => expectations(id, effect))),
+    timeline: list(entries),
+    expect: list(expectations),
   }
   const edits = Object.entries(values).flatMap(([path, value]) => [
     (now: string) => removeValue(now, path),

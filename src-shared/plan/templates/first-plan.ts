@@ -14,7 +14,7 @@ import { entryServices } from '../topology/services'
 
 const say = texts.services.firstPlan
 
-const FAULT_S = 4
+export const FAULT_S = 4
 /** Success has to last for 5 s to count as recovered, and a breaker may stay open for some seconds. */
 const PAUSE_S = 8
 /** Hardly anybody has this timeout. With a delay that equals it, chance would decide. */
@@ -56,14 +56,9 @@ export function firstPlan(
   const named = namedRequestsOf(description).filter(isMixed)
   const { client } = description
   const mix = client.kind === 'requests' && client.read === null ? ', mix: { put: 100 }' : ''
-  const lastS = (faults.length - 1) * (FAULT_S + PAUSE_S) + FAULT_S
+  const { entries, lengthS } = scheduleFaults(faults, FAULT_S)
   const isAlone = has(plan, 'peers') && votersOf(nodes).length < 3
-  const expectations = ({ id }: FirstFault): string[] => [
-    ...(named.length > 0 ? named.map(({ name }) => ` op: ${name},`) : ['']).map(
-      (op) => `  - { metric: availability,${op} fault: ${id}, during: fault, is: ">= 99%" }`,
-    ),
-    `  - { metric: recovery.from_heal, fault: ${id}, is: "<= 3s" }`,
-  ]
+  const expectations = faults.flatMap(({ id }) => [...staysAvailable(id, description), recovers(id)])
   return [
     'faultline: 1',
     `title: ${asYaml(title)}`,
@@ -71,20 +66,35 @@ export function firstPlan(
     system,
     ...(isAlone ? ['blastRadius: { allowQuorumLoss: true }'] : []),
     `load: { rate: ${upToText(Math.min(200, 20 * Math.max(2, named.length)))}${mix} }`,
-    `phases: { warmup: until steady, baseline: 3s, faults: ${lastS}s, recovery: ${PAUSE_S}s }`,
+    `phases: { warmup: until steady, baseline: 3s, faults: ${lengthS}s, recovery: ${PAUSE_S}s }`,
     `slos: # ${say.slos}`,
     '  - { name: availability, objective: 99%, good: { within: 500ms } }',
     ...(unused.length > 0 ? [`# ${say.unusedLinks(unused)}`] : []),
     `timeline: # ${say.timeline}`,
-    ...faults.map(
-      ({ id, fault }, index) => `  - { id: ${id}, at: ${index * (FAULT_S + PAUSE_S)}s, for: ${FAULT_S}s, ${fault} }`,
-    ),
+    ...entries.map((one) => `  - ${one}`),
     ...(workers.length > 0 ? [`# ${texts.workers.firstPlan(workers.map(({ name }) => name))}`] : []),
     `expect: # ${say.expect}`,
-    ...faults.flatMap(expectations),
+    ...expectations.map((one) => `  - ${one}`),
     '',
   ].join('\n')
 }
+
+/** Returns the entries of a timeline in which the faults follow each other with pauses, and its length. */
+export const scheduleFaults = (faults: readonly FirstFault[], faultS: number): { entries: string[]; lengthS: number } => ({
+  entries: faults.map(({ id, fault }, at) => `{ id: ${id}, at: ${at * (faultS + PAUSE_S)}s, for: ${faultS}s, ${fault} }`),
+  lengthS: Math.max(0, faults.length - 1) * (faultS + PAUSE_S) + faultS,
+})
+
+/** Returns the expectations that each request of the load keeps working during a fault. */
+export function staysAvailable(fault: string, description: Description): string[] {
+  const named = namedRequestsOf(description).filter(isMixed)
+  return (named.length > 0 ? named.map(({ name }) => ` op: ${name},`) : ['']).map(
+    (op) => `{ metric: availability,${op} fault: ${fault}, during: fault, is: ">= 99%" }`,
+  )
+}
+
+/** Returns the expectation that the system recovers soon after a fault. */
+export const recovers = (fault: string): string => `{ metric: recovery.from_heal, fault: ${fault}, is: "<= 3s" }`
 
 /** Returns the faults of each link that requests reach. The links to one service share the fault that takes it down. */
 export function offeredFaults(
