@@ -1,14 +1,14 @@
 <!-- The map of services: who calls whom, from the users at the left to the dependencies at the right. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { grammar, texts, words } from '@shared/languages'
-import { placeServices, SCALE_MIN } from '@shared/result/maps/call-geometry'
+import { grammar, words } from '@shared/languages'
+import { placeServices } from '@shared/result/maps/call-geometry'
 import { USERS } from '@shared/result/maps/call-layers'
-import { type MapFault, type MapMoment, type MapState, serviceMap, USERS_ICON } from '@shared/result/maps/service-map'
+import { type MapFault, type MapMoment, type MapState, serviceMap } from '@shared/result/maps/service-map'
 import type { CallGraph } from '@shared/services/service'
-import { useSizePx } from '../../charts/axis'
 import { t } from '../../i18n'
 import MenuBox, { type MenuItem } from '../../parts/MenuBox.vue'
+import MapFrame from './MapFrame.vue'
 import { type MapPlace, placeLabel, usePlaceMenu } from './placeMenu'
 import ServiceBox from './ServiceBox.vue'
 
@@ -21,14 +21,10 @@ const props = defineProps<{
   buttonOf?: (at: MapPlace, name: string) => Record<string, unknown>
 }>()
 
-const root = ref<HTMLElement>()
-const size = useSizePx(root)
+const size = ref({ width: 0, height: 0 })
 /** Each frame has a new object for the same graph. */
 const graphText = computed(() => JSON.stringify(props.graph))
 const places = computed(() => placeServices(JSON.parse(graphText.value) as CallGraph, size.value, !props.buttonOf))
-const scale = computed(() =>
-  Math.max(SCALE_MIN, Math.min(size.value.width / places.value.width, size.value.height / places.value.height)),
-)
 const shown = computed(() => serviceMap(props.graph, places.value, props.moment))
 
 const { menu, close, choosing } = usePlaceMenu((at) => props.menuOf?.(at) ?? [])
@@ -53,16 +49,7 @@ const links = computed(() =>
 </script>
 
 <template>
-  <div ref="root" class="services grow">
-    <div class="scroller" :tabindex="scale === SCALE_MIN ? 0 : undefined">
-      <svg
-        v-if="size.width > 0"
-        :width="Math.floor(places.width * scale)"
-        :height="Math.floor(places.height * scale)"
-        :viewBox="`0 0 ${places.width} ${places.height}`"
-        role="group"
-        :aria-label="texts.liveServices.map"
-      >
+  <MapFrame :places="places" @space="size = $event">
         <g
           v-for="link in links"
           :key="link.name"
@@ -88,37 +75,16 @@ const links = computed(() =>
             <text class="mark" y="3.5">{{ mark.text }}</text>
           </template>
         </g>
-        <g class="users" :transform="`translate(${places.users.labelAt.x} ${places.users.labelAt.y})`">
-          <path :d="USERS_ICON" />
-          <text y="24">{{ texts.liveServices.users }}</text>
-        </g>
         <ServiceBox v-for="box in shown.boxes" :key="box.name" :box="box" :title-of="titleOf" :button="button" />
-      </svg>
-    </div>
-    <!-- outside the drawing, since SVG can't contain it -->
+    <template #outside>
     <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"
       ><span aria-hidden="true" :style="menu.style"
     /></MenuBox>
-  </div>
+    </template>
+  </MapFrame>
 </template>
 
 <style scoped>
-.services {
-  position: relative;
-}
-
-.scroller {
-  position: absolute;
-  inset: 0;
-  display: flex;
-  overflow: auto;
-}
-
-svg {
-  flex: none;
-  margin: auto;
-}
-
 .link {
   --stroke: var(--line-strong);
 }
@@ -191,13 +157,5 @@ text {
 .mark {
   fill: var(--text);
   font-weight: 600;
-}
-
-.users {
-  fill: var(--text-soft);
-}
-
-.users text {
-  font-size: 11px;
 }
 </style>

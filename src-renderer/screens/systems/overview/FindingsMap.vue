@@ -4,13 +4,12 @@ import { computed, ref } from 'vue'
 import { grammar, texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { linkNames } from '@shared/plan/topology/services'
-import { SCALE_MIN } from '@shared/result/maps/call-geometry'
 import { placeWithPlates, plateTextPx } from '@shared/result/maps/plated-geometry'
-import { serviceMap, USERS_ICON } from '@shared/result/maps/service-map'
+import { serviceMap } from '@shared/result/maps/service-map'
 import { linkText } from '@shared/result/timeouts/phrases'
 import type { CallGraph } from '@shared/services/service'
-import { useSizePx } from '../../../charts/axis'
 import { t } from '../../../i18n'
+import MapFrame from '../../live/MapFrame.vue'
 import { placeLabel } from '../../live/placeMenu'
 import ServiceBox from '../../live/ServiceBox.vue'
 import type { MapFindings } from './marks'
@@ -22,8 +21,7 @@ const emit = defineEmits<{ entry: [key: string]; place: [name: string] }>()
 const MARK_PX = 21
 const MARKS_MAX = 4
 
-const root = ref<HTMLElement>()
-const size = useSizePx(root)
+const size = ref({ width: 0, height: 0 })
 
 const button = (label: string, isSelected: boolean, choose: () => void) => ({
   ...{ role: 'button', tabindex: 0, 'aria-label': label, 'aria-pressed': isSelected, onClick: choose },
@@ -70,9 +68,6 @@ const widthsText = computed(() => JSON.stringify([...plates.value].map(([name, {
 const places = computed(() =>
   placeWithPlates(props.graph, size.value, new Map(JSON.parse(widthsText.value) as [string, number][])),
 )
-const scale = computed(() =>
-  Math.max(SCALE_MIN, Math.min(size.value.width / places.value.width, size.value.height / places.value.height)),
-)
 const links = computed(() => places.value.links.map((link) => ({ ...link, plate: plates.value.get(link.name) })))
 const boxes = computed(() => {
   const nodes = props.graph.services.flatMap((one) => one.nodes.map((id) => ({ id, state: 'running' as const })))
@@ -97,16 +92,7 @@ const stateOf = (name: string) => ({
 </script>
 
 <template>
-  <div ref="root" class="findings grow">
-    <div class="scroller">
-      <svg
-        v-if="size.width > 0"
-        :width="Math.floor(places.width * scale)"
-        :height="Math.floor(places.height * scale)"
-        :viewBox="`0 0 ${places.width} ${places.height}`"
-        role="group"
-        :aria-label="texts.liveServices.map"
-      >
+  <MapFrame :places="places" @space="size = $event">
         <g
           v-for="{ name, path, arrow, plate } in links"
           :key="name"
@@ -129,10 +115,6 @@ const stateOf = (name: string) => ({
             <text y="4">{{ plate.text }}</text>
           </g>
         </template>
-        <g class="users" :transform="`translate(${places.users.labelAt.x} ${places.users.labelAt.y})`">
-          <path :d="USERS_ICON" />
-          <text y="24">{{ texts.liveServices.users }}</text>
-        </g>
         <ServiceBox
           v-for="box in boxes"
           :key="box.name"
@@ -154,28 +136,10 @@ const stateOf = (name: string) => ({
             <text y="4">{{ mark.sign }}</text>
           </g>
         </g>
-      </svg>
-    </div>
-  </div>
+  </MapFrame>
 </template>
 
 <style scoped>
-.findings {
-  position: relative;
-}
-
-.scroller {
-  position: absolute;
-  inset: 0;
-  display: flex;
-  overflow: auto;
-}
-
-svg {
-  flex: none;
-  margin: auto;
-}
-
 text {
   fill: var(--text);
   font-size: 11px;
@@ -235,9 +199,7 @@ polygon {
   stroke-dasharray: 3 3;
 }
 
-.plate.faint text,
-.users,
-.users text {
+.plate.faint text {
   fill: var(--text-soft);
 }
 
