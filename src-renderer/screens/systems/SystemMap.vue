@@ -7,7 +7,8 @@ import type { Description } from '@shared/descriptions/description'
 import { t } from '../../i18n'
 import { graphOfDescription } from './actions'
 import FindingsMap from './overview/FindingsMap.vue'
-import type { MapFindings } from './overview/marks'
+import MarkRow from './overview/MarkRow.vue'
+import { entriesAt, type MapFindings, WHOLE_CLUSTER } from './overview/marks'
 
 const props = defineProps<{
   description: Description | null
@@ -31,6 +32,11 @@ const title = computed(() => (graph.value || props.nodes.length === 0 ? say.titl
 
 const places = computed(() => placeNodes(props.nodes, RING))
 const ring = computed(() => props.nodes.map((id) => ({ id, ...places.value.nodes.get(id)! })))
+/** The marks of a node stand on its upper edge, and those of the whole cluster in the middle. */
+const markRows = computed(() => [
+  ...ring.value.map(({ id, x, y }) => ({ place: id, label: id, x, y: y - places.value.nodePx })),
+  { place: WHOLE_CLUSTER, label: grammar.and(props.nodes), x: RING.width / 2, y: RING.height / 2 },
+])
 </script>
 
 <template>
@@ -49,14 +55,15 @@ const ring = computed(() => props.nodes.map((id) => ({ id, ...places.value.nodes
       @place="emit('place', $event)"
     />
     <div v-else-if="nodes.length > 0" class="flexible gap-4 grow">
-      <svg class="grow" :viewBox="`0 0 ${RING.width} ${RING.height}`" aria-hidden="true">
+      <svg class="grow" :viewBox="`0 0 ${RING.width} ${RING.height}`" role="group">
         <template v-for="(one, i) in ring" :key="one.id">
           <line v-for="{ id, x, y } in ring.slice(i + 1)" :key="id" :x1="one.x" :y1="one.y" :x2="x" :y2="y" />
         </template>
-        <g v-for="{ id, x, y } in ring" :key="id" :class="{ tried: findings?.tried.includes(id) }">
+        <g v-for="{ id, x, y } in ring" :key="id" aria-hidden="true" :class="{ tried: findings?.tried.includes(id) }">
           <circle :cx="x" :cy="y" :r="places.nodePx" />
           <text :x="x" :y="y + 4">{{ id }}</text>
         </g>
+        <MarkRow v-for="{ place, label, x, y } in markRows" :key="place" :data-marks="place" :entries="entriesAt(place, findings?.marks)" :x="x" :y="y" :label="label" :selected="findings?.selected ?? null" @entry="emit('entry', $event)" @more="emit('entry', $event)" />
       </svg>
       <p class="about soft grow">{{ say.cluster(grammar.and(nodes)) }}</p>
     </div>

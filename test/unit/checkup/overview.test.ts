@@ -11,6 +11,7 @@ import { parsePlan } from '@shared/plan/parse'
 import { linkNames } from '@shared/plan/topology/services'
 import { readSystem, systemsFrom } from '../../../src-main/applications/loading/read-system'
 import { breakingPlan, actionsOnLink } from '../../../src-renderer/screens/systems/overview/breaking'
+import { placeOnRing, WHOLE_CLUSTER } from '../../../src-renderer/screens/systems/overview/marks'
 import { judgeCheckupRecord, judgeRecord } from '../../records/judged'
 
 describe('the figures of a link', () => {
@@ -89,6 +90,11 @@ it.each([
     { name: 'web', nodes: ['web'], calls: ['db'] },
   ]
   expect(placeOnMap(weakness, { services, entries: ['web'] })).toBe(place)
+})
+
+it('every weakness of a cluster has a place on its ring', () => {
+  const places = [{ service: 'n2' }, { service: 'removed' }, {}].map((one) => placeOnRing(one, ['n1', 'n2', 'n3']))
+  expect(places).toEqual(['n2', WHOLE_CLUSTER, WHOLE_CLUSTER])
 })
 
 describe('accepting a weakness', () => {

@@ -12,43 +12,17 @@ import { t } from '../../../i18n'
 import MapFrame from '../../live/MapFrame.vue'
 import { placeLabel } from '../../live/placeMenu'
 import ServiceBox from '../../live/ServiceBox.vue'
-import type { MapFindings } from './marks'
+import MarkRow from './MarkRow.vue'
+import { entriesAt, type MapFindings, MARK_PX, MARKS_MAX, svgButton } from './marks'
 
 /** Without `findings`, only services can be clicked. */
 const props = defineProps<{ graph: CallGraph; findings?: MapFindings }>()
 const emit = defineEmits<{ entry: [key: string]; place: [name: string] }>()
 
-const MARK_PX = 21
-const MARKS_MAX = 4
-
 const size = ref({ width: 0, height: 0 })
 
-const button = (label: string, isSelected: boolean, choose: () => void) => ({
-  ...{ role: 'button', tabindex: 0, 'aria-label': label, 'aria-pressed': isSelected, onClick: choose },
-  onKeydown(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' && event.key !== ' ') return
-    event.preventDefault()
-    choose()
-  },
-})
 const placeButton = (name: string, label = name) =>
-  button(label, props.findings?.selected === name, () => emit('place', name))
-
-/** The last mark of a crowded place stands for the rest. */
-function marksAt(place: string) {
-  const all = (props.findings?.marks ?? []).filter((mark) => mark.place === place).map(({ entry }) => entry)
-  const shown = all.length > MARKS_MAX ? all.slice(0, MARKS_MAX - 1) : all
-  const rest = all.slice(shown.length)
-  const marks = shown.map(({ key, sign, tone, title }) => ({
-    ...{ key, sign, tone },
-    button: button(grammar.labelled(sign, translated(title)), props.findings?.selected === key, () =>
-      emit('entry', key),
-    ),
-  }))
-  if (rest.length === 0) return marks
-  const more = button(t.overview.moreMarks(rest.length, placeLabel(place)), false, () => emit('place', place))
-  return [...marks, { key: place, sign: `+${rest.length}`, tone: rest[0]!.tone, button: more }]
-}
+  svgButton(label, props.findings?.selected === name, () => emit('place', name))
 
 const plates = computed(() => {
   const { findings, graph } = props
@@ -57,8 +31,9 @@ const plates = computed(() => {
       const measured = findings!.links.find(({ link }) => link === name)
       const missing = findings!.isMeasuring ? t.overview.link.measuring : texts.timeoutReport.notMeasured
       const text = measured ? translated(linkText(measured)) : missing
-      const [marks, textPx] = [marksAt(name), plateTextPx(text)]
-      return [name, { text, textPx, marks, isMeasured: !!measured, widthPx: textPx + marks.length * MARK_PX }]
+      const [marks, textPx] = [entriesAt(name, findings!.marks), plateTextPx(text)]
+      const widthPx = textPx + Math.min(marks.length, MARKS_MAX) * MARK_PX
+      return [name, { text, textPx, marks, isMeasured: !!measured, widthPx }]
     }),
   )
 })
@@ -74,15 +49,12 @@ const boxes = computed(() => {
   return serviceMap(props.graph, { ...places.value, links: [] }, { nodes, faults: [], flows: {} }).boxes
 })
 
-/** Each row of marks begins at `x`. */
+/** The marks of a link stand left of its text, and those of a service above its box. */
 const markRows = computed(() => [
   ...links.value.flatMap(({ name, centre, plate }) =>
-    plate ? { name, marks: plate.marks, x: centre.x - plate.widthPx / 2, y: centre.y } : [],
+    plate ? { name, marks: plate.marks, x: centre.x - plate.textPx / 2, y: centre.y } : [],
   ),
-  ...boxes.value.map(({ name, x, y, width }) => {
-    const marks = marksAt(name)
-    return { name, marks, x: x + (width - marks.length * MARK_PX) / 2, y: y - 3 }
-  }),
+  ...boxes.value.map(({ name, x, y, width }) => ({ name, marks: entriesAt(name, props.findings?.marks), x: x + width / 2, y: y - 3 })),
 ])
 
 const stateOf = (name: string) => ({
@@ -123,19 +95,7 @@ const stateOf = (name: string) => ({
           :title-of="(name) => name"
           :button="(_, name) => (name === box.name ? placeButton(name) : {})"
         />
-        <g v-for="{ name, marks, x, y } in markRows" :key="name" :data-marks="name">
-          <g
-            v-for="(mark, i) in marks"
-            :key="mark.key"
-            :class="['mark', `tone-${mark.tone}`]"
-            :transform="`translate(${x + (i + 0.5) * MARK_PX} ${y})`"
-            v-bind="mark.button"
-          >
-            <title>{{ mark.button['aria-label'] }}</title>
-            <circle r="9.5" />
-            <text y="4">{{ mark.sign }}</text>
-          </g>
-        </g>
+        <MarkRow v-for="{ name, marks, x, y } in markRows" :key="name" :data-marks="name" :entries="marks" :x="x" :y="y" :label="placeLabel(name)" :selected="findings?.selected ?? null" @entry="emit('entry', $event)" @more="emit('place', name)" />
   </MapFrame>
 </template>
 
@@ -214,20 +174,5 @@ polygon {
 .plate:is(:hover, :focus-visible, .selected) rect {
   stroke: var(--accent);
   stroke-width: 2;
-}
-
-.mark circle {
-  fill: currentColor;
-  stroke: var(--panel);
-}
-
-.mark text {
-  fill: var(--panel);
-  font-weight: 700;
-}
-
-.mark:is(:hover, :focus-visible, [aria-pressed='true']) circle {
-  stroke: var(--text);
-  stroke-width: 2.5;
 }
 </style>

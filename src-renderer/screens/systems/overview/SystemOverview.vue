@@ -19,11 +19,12 @@ import CheckupStatus from './CheckupStatus.vue'
 import CheckupSummary from './CheckupSummary.vue'
 import EntryList from './EntryList.vue'
 import LinkDetails from './LinkDetails.vue'
+import { entriesAt, placeOnRing } from './marks'
 import QuestionDetails from './QuestionDetails.vue'
 import ServiceDetails from './ServiceDetails.vue'
 import WeaknessDetails from './WeaknessDetails.vue'
 
-defineProps<{ nodes: readonly string[]; use: UseSystem; isOutdated?: boolean; showService?: (name: string) => void }>()
+const props = defineProps<{ nodes: readonly string[]; use: UseSystem; isOutdated?: boolean; showService?: (name: string) => void }>()
 
 provide(LINKS, { run: (id) => void result.open(id) })
 
@@ -35,9 +36,9 @@ watch(() => [systemPage.reference, ownSystems.file?.version, checkup.stored, liv
 
 const graph = computed(() => graphOfDescription(systemPage.description))
 const marks = computed(() =>
-  graph.value
-    ? overview.entries.filter(isPending).map((entry) => ({ entry, place: placeOnMap(entry, graph.value!)! }))
-    : [],
+  overview.entries
+    .filter(isPending)
+    .map((entry) => ({ entry, place: graph.value ? placeOnMap(entry, graph.value)! : placeOnRing(entry, props.nodes) })),
 )
 const entry = computed(() =>
   overview.selected !== 'checkup' && 'entry' in overview.selected ? overview.selected.entry : null,
@@ -46,7 +47,7 @@ const place = computed(() =>
   overview.selected !== 'checkup' && 'place' in overview.selected ? overview.selected.place : null,
 )
 const isService = computed(() => graph.value?.services.some(({ name }) => name === place.value))
-const atPlace = computed(() => marks.value.filter((mark) => mark.place === place.value).map((mark) => mark.entry))
+const atPlace = computed(() => entriesAt(place.value, marks.value))
 </script>
 
 <template>
