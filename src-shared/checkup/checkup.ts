@@ -148,6 +148,8 @@ export interface Checkup extends WithBlindSpots {
   earlier?: EarlierWeakness[]
   /** the ids of the weaknesses that those have not shown */
   new_weaknesses?: string[]
+  /** by id: the numbers of the weaknesses in the list of the system. Absent like `earlier`, and in earlier versions */
+  numbers?: Record<string, number>
   /** the entries of the description's `accepted`; absent = it has none */
   accepted?: AppliedAcceptance[]
   /** present if every confirmed weakness fails it, unless that is accepted */

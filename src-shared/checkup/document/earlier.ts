@@ -46,32 +46,37 @@ export function withEarlier(document: Document, checkup: Checkup): Document {
 
 /** Returns the headline of a recheck, its map, and a row for each answer. */
 export function answersOf(checkup: Checkup): Section {
-  const { earlier = [], new_weaknesses: added = [], invalid = [] } = checkup
+  const { earlier = [], new_weaknesses: added = [], invalid = [], weaknesses = [], numbers } = checkup
   const alsoGone = earlier.filter(({ answer, is_asked }) => answer === 'gone' && !is_asked)
   const answered = [...askedIn(checkup), ...alsoGone]
+  const ids = [...answered, ...metIn(checkup)].map(({ id }) => id)
+  // Earlier versions didn't store the numbers of the system's list.
+  const numberOf = (id: string): number | undefined => (numbers ? numbers[id] : ids.indexOf(id) + 1)
   const rows = [
-    ...answered.map(({ answer, title, sentence }): Cell[] => [
+    ...answered.map(({ id, answer, title, sentence }): Cell[] => [
+      numberOf(id)?.toString() ?? null,
       signed(TONES[answer], answer === 'unknown' && checkup.end === 'CANCELED' ? say.notYet : say.answers[answer]),
       translated(title),
       translated(sentence),
     ]),
     ...metIn(checkup).map(({ id, title, sentence }): Cell[] => [
+      numberOf(id)?.toString() ?? null,
       signed('bad', added.includes(id) ? say.isNew : say.isBack),
       translated(title),
       translated(sentence),
     ]),
   ]
-  const present = (id: string) => checkup.weaknesses?.find((one) => one.id === id) ?? null
-  const marked = [
-    ...answered.map(({ id, answer }) => (answer === 'still-there' ? present(id) : null)),
-    ...metIn(checkup),
-  ]
+  const standing = answered.filter(({ answer }) => answer === 'still-there')
+  const marked = [...standing, ...metIn(checkup)].flatMap(({ id }) => {
+    const [weakness, number] = [weaknesses.find((one) => one.id === id), numberOf(id)]
+    return weakness && number ? { weakness, number } : []
+  })
   const verdict = verdictOfRecheck(checkup)
   const blocks = [
     { ...verdict, lines: [verdict.sentence] },
     mapOf(checkup, marked, texts.checkupReport.map.rows),
     ...invalid.map((why) => warning(translated(why))),
-    { ...table('answers', Object.values(say.columns), rows), isMain: true as const },
+    { ...table('answers', [texts.checkupReport.summary.columns.number, ...Object.values(say.columns)], rows), isMain: true as const },
     closingOf(checkup),
   ]
   return section('verdict', texts.checkupReport.summary.title, blocks, { isBelow: true })

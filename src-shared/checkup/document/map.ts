@@ -9,14 +9,17 @@ import type { Weakness } from '../weaknesses'
 
 const say = texts.checkupReport
 
-/** Returns the map with a mark for each of these weaknesses, numbered from 1; null = it would show nothing. */
-export function mapOf({ graph }: Checkup, weaknesses: readonly (Weakness | null)[], caption: string): Block | null {
+/** Returns the map with a mark for each of these weaknesses; null = it would show nothing. */
+export function mapOf(
+  { graph }: Checkup,
+  numbered: readonly { weakness: Weakness; number: number }[],
+  caption: string,
+): Block | null {
   if (graph === undefined) return null
-  const marks = weaknesses.flatMap((one, i) => {
-    const place = one && placeOnMap(one, graph)
-    return place
-      ? { place, number: i + 1, isSevere: one.confirmed && one.accepted === undefined && weaknessTone(one) === 'bad' }
-      : []
+  const marks = numbered.flatMap(({ weakness: one, number }) => {
+    const place = placeOnMap(one, graph)
+    const isSevere = one.confirmed && one.accepted === undefined && weaknessTone(one) === 'bad'
+    return place ? { place, number, isSevere } : []
   })
   if (graph.services.length < 2 && marks.length === 0) return null
   const text = grammar.sentences([say.map.services, ...(marks.length > 0 ? [caption] : [])])

@@ -96,7 +96,7 @@ const stateOf = (weakness: Weakness): 'open' | 'expected' => (isExpected(weaknes
 
 /**
  * Returns what a check-up says about the weaknesses that were asked for, were open, or have changed their state. It
- * also returns the ids of those that no earlier check-up has shown.
+ * also returns the ids of those that no earlier check-up has shown, and the numbers of all.
  *
  * @param before the list without this check-up
  * @param asked the ids of the entries that a recheck looks for
@@ -105,7 +105,7 @@ export function changesBy(
   checkup: Checkup,
   before: readonly Tracked[],
   asked: readonly string[] = [],
-): Required<Pick<Checkup, 'earlier' | 'new_weaknesses'>> {
+): Required<Pick<Checkup, 'earlier' | 'new_weaknesses' | 'numbers'>> {
   const earlier = before.flatMap(({ known: { id, state }, stored, source }): EarlierWeakness[] => {
     const { answer, sentence } = presenceOf(stored, source, checkup)
     const [today] = answer === 'still-there' ? matchesOf(stored, source, checkup) : []
@@ -119,5 +119,8 @@ export function changesBy(
   const listed = before.filter(({ known }) => known.number !== undefined)
   const old = listed.flatMap(({ stored, source }) => matchesOf(stored, source, checkup))
   const added = weaknessesOf(checkup).filter((one) => !old.includes(one) && stateOf(one) === 'open')
-  return { earlier, new_weaknesses: added.map(({ id }) => id) }
+  const numbers = updated(before, checkup).flatMap(({ known: { id, number } }) =>
+    number === undefined ? [] : [[id, number] as const],
+  )
+  return { earlier, new_weaknesses: added.map(({ id }) => id), numbers: Object.fromEntries(numbers) }
 }

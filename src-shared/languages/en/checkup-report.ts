@@ -88,7 +88,7 @@ export const checkupReport = {
     services: 'The services, and who calls whom.',
     marks:
       'A number marks the place of a weakness, or where users arrive if that is not known; red means an outage or worse.',
-    rows: 'A number is the row of a weakness that is there now; red means an outage or worse.',
+    rows: 'A number marks a weakness of the table that is there now; red means an outage or worse.',
   },
 
   next: {

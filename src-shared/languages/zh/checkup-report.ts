@@ -80,7 +80,7 @@ export const checkupReport: typeof en.checkupReport = {
   map: {
     services: '服务及其调用关系。',
     marks: '数字标出弱点所在的位置（位置不明时标在用户的入口），红色表示服务中断或更严重的问题。',
-    rows: '数字是现存弱点在下表中的行号，红色表示服务中断或更严重的问题。',
+    rows: '数字是现存弱点在下表中的序号，红色表示服务中断或更严重的问题。',
   },
 
   next: {

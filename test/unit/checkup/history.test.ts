@@ -304,6 +304,20 @@ describe('a recheck', () => {
     expect(renderCheckupJunit(result)).toMatch(/tests="3" failures="1" errors="2"/)
   })
 
+  it('gives its rows and the marks of its map the numbers of the list', () => {
+    const storm = fromFacts('retry-storm', 'web->db')
+    const { result } = recheckOf([WAIT], [WAIT, storm])
+    const { number } = listOf(checkupWith(ALL)).find(({ id }) => id === WAIT.id)!
+    const { blocks } = describeCheckup(result).parts[0]!.sections[0]!
+    expect(number).toBeGreaterThan(1)
+    expect(blocks.find((one) => one.kind === 'map')!.map.marks).toMatchObject([{ number }, { number: 4 }])
+    const { rows } = blocks.find((one) => one.kind === 'table')!
+    expect(rows.filter(([, , title]) => [WAIT.title, storm.title].includes(title)).map(([first]) => first)).toEqual([
+      String(number),
+      '4',
+    ])
+  })
+
   it('has no answer if it could not examine the place', () =>
     expect(recheckOf([STUCK], [], { states: { 'db-down': 'unknown' } })).toMatchObject({
       answer: 'open',
