@@ -16,7 +16,7 @@ import { prepareEnvironment } from '../setup/environment.mjs'
 import { forecastOf } from '../raft/sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from '../run/archive/archive'
-import { callByCallPlanText, timeoutsPlanText, wholeReference } from '../plans/system-plan'
+import { callByCallPlanText, systemPlanText, timeoutsPlanText, wholeReference } from '../plans/system-plan'
 import { overviewsOf } from '../checkup/overview'
 import { examineSystem, listWithContinuing, previewCheckup, storedCheckup } from '../checkup/checkups'
 import { Comparisons, estimatePlanMs } from '../studies/compare/comparisons'
@@ -188,6 +188,7 @@ function boot(): void {
     'question:answer': async ({ run, ...answer }) =>
       describeAnswer(saveAnswer(await archive.model(run), answer, archive.data)),
     'timeouts:plan': (chosen) => ({ text: timeoutsPlanText(chosen, homedir()) }),
+    'system:plan': ({ text, ...chosen }) => ({ text: systemPlanText(chosen, homedir(), () => text) }),
     'checkup:preview': async (subject) => previewCheckup(await examineSystem(subject, homedir(), archive.data)),
     'checkup:drills': ({ checkup }) =>
       findingDrills(archive.store, checkup).map((one) => ('refusal' in one ? one.refusal : null)),

@@ -52,6 +52,8 @@ export const checkupChannels = {
   'call-by-call:plan': planOfSystem,
   /** the plan that measures its timeouts, for `run:start` */
   'timeouts:plan': planOfSystem,
+  /** a plan on this system with the values of `set`, for `run:start` */
+  'system:plan': { ...planOfSystem, request: planOfSystem.request.extend({ text: z.string().max(100_000) }) },
   /** The same check-up that was stopped continues. `study:stop` stops it. */
   'checkup:start': { by: 'engine', request: subject, response: z.object({ checkup: id }) },
   'checkup:continue': { by: 'engine', request: z.object({ checkup: id }), response: z.object({ checkup: id }) },

@@ -20,6 +20,12 @@ export async function start(text: string): Promise<boolean> {
   return isStarted
 }
 
+/** Starts a plan on a system with other values. @param set as for `--set` */
+export async function startWithValues(text: string, system: string, set: readonly string[]): Promise<void> {
+  const plan = valueOf(await call('system:plan', { text, system, set: [...set] }))
+  if (plan) await start(plan.text)
+}
+
 /** Breaks each call of a system in turn. @param set settings, as `NAME=VALUE` */
 export async function startCallByCall(system: string, set: string[] = []): Promise<void> {
   const plan = valueOf(await call('call-by-call:plan', { system, set }))

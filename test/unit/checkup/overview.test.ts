@@ -10,7 +10,8 @@ import { withAcceptance } from '@shared/descriptions/editing/accepted'
 import { parsePlan } from '@shared/plan/parse'
 import { linkNames } from '@shared/plan/topology/services'
 import { readSystem, systemsFrom } from '../../../src-main/applications/loading/read-system'
-import { breakingPlan, actionsOnLink } from '../../../src-renderer/screens/systems/overview/breaking'
+import { checkedPlan, systemPlanText } from '../../../src-main/plans/system-plan'
+import { actionsOnLink, breakingPlan } from '../../../src-renderer/screens/systems/overview/breaking'
 import { placeOnRing, WHOLE_CLUSTER } from '../../../src-renderer/screens/systems/overview/marks'
 import { judgeCheckupRecord, judgeRecord } from '../../records/judged'
 
@@ -129,4 +130,14 @@ it.each(['shop', 'ticket-shop'])('each fault that is offered for a link of %s gi
   const errorsOf = (text: string) =>
     parsePlan(text, systemsFrom('.')).problems.filter(({ severity }) => severity === 'error')
   expect(plans.flatMap(errorsOf).map(({ message }) => String(message))).toEqual([])
+})
+
+it('a link is broken with the values that the page shows', () => {
+  const { description } = readSystem('shop', '.').found
+  const text = breakingPlan('shop', description, 'orders->payments', actionsOnLink('orders->payments', description)[0]!)
+  const planWith = (...set: string[]) => checkedPlan(systemPlanText({ system: 'shop', set }, '.', () => text), '.').plan
+  const [usual, other] = [planWith(), planWith('payTimeout=777ms', 'seed=5')]
+  expect(JSON.stringify(usual.cluster.described)).not.toContain('777')
+  expect(JSON.stringify(other.cluster.described!.settings)).toContain('777')
+  expect(other).toMatchObject({ seed: 5, timeline: [{ id: usual.timeline[0]!.id }] })
 })

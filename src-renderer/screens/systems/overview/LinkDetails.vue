@@ -14,7 +14,7 @@ import { result } from '../../../stores/result'
 import { systemPage } from '../../../stores/systemPage'
 import { placeLabel } from '../../live/placeMenu'
 import ValueComparison from '../../result/ValueComparison.vue'
-import { start } from '../../plans/start'
+import { startWithValues } from '../../plans/start'
 import type { UseSystem } from '../actions'
 import { breakingPlan, actionsOnLink } from './breaking'
 import EntryButton from './EntryButton.vue'
@@ -30,8 +30,12 @@ const timeouts = computed(() => model.value?.report.timeouts)
 const faults = computed(() =>
   actionsOnLink(props.link, systemPage.description!).map((fault) => ({
     text: t.live.actions[fault.label],
-    run: () =>
-      props.use(({ reference, description }) => start(breakingPlan(reference, description!, props.link, fault))),
+    run() {
+      const set = overview.shown?.set ?? []
+      props.use(({ reference, description }) =>
+        startWithValues(breakingPlan(reference, description!, props.link, fault), reference, set),
+      )
+    },
   })),
 )
 </script>
