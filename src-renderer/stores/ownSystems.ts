@@ -174,11 +174,11 @@ export const ownSystems = createStore('ownSystems', () => {
   }
 
   /** @param overwrite replaces a file that another program has changed */
-  async function write(overwrite: boolean): Promise<boolean> {
+  async function write(overwrite: boolean, keepsTrust: boolean): Promise<boolean> {
     if (!file.value) return false
     const { id, version, text: before } = file.value
     const content = text.value.replaceAll('\n', before.includes('\r\n') ? '\r\n' : '\n')
-    const result = await call('own-system:save', { id, text: content, version: overwrite ? null : version })
+    const result = await call('own-system:save', { id, text: content, version: overwrite ? null : version, keepsTrust })
     if (file.value?.id !== id) return false // it was closed meanwhile
     failure.value = result.ok ? null : result.error
     if (!result.ok) return false
@@ -191,17 +191,21 @@ export const ownSystems = createStore('ownSystems', () => {
 
   let saving: Promise<boolean> | null = null
   /** Saves the text, once even after a double click. */
-  const save = (overwrite = false): Promise<boolean> => (saving ??= write(overwrite).finally(() => (saving = null)))
+  const save = (overwrite = false, keepsTrust = false): Promise<boolean> => (saving ??= write(overwrite, keepsTrust).finally(() => (saving = null)))
 
   /** Returns why a text is not a valid description; null = it is one. */
   const errorIn = (other: string): Text | null =>
     parseDescription(other, parts).problems.find(({ severity }) => severity === 'error')?.message ?? null
 
-  /** Saves the change that a form has made. */
-  async function apply(next: string): Promise<void> {
+  /**
+   * Saves the change that a form has made.
+   * @param typedInto the text with which the form began, if the user has typed all changes there. If that is the file's
+   *   text, the file stays trusted
+   */
+  async function apply(next: string, typedInto?: string): Promise<void> {
     await saving
     change(next)
-    await save()
+    await save(false, file.value !== null && typedInto === withLf(file.value.text))
   }
 
   /** Replaces the text by that of the file. Undo brings the own text back. */

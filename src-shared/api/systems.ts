@@ -111,7 +111,11 @@ export const systemChannels = {
   /** `version`: the one that the text is based on; null = overwrite. Fails with the code 'busy' if the file has changed since */
   'own-system:save': {
     by: 'files',
-    request: z.object({ id, text: z.string().max(1024 * 1024), version: z.string().nullable() }),
+    request: z.object({
+ id, text: z.string().max(1024 * 1024), version: z.string().nullable(),
+      /** all changes since that version were made in a form, so the text is trusted if that version is */
+      keepsTrust: z.boolean().optional(),
+    }),
     response: ownSystemText,
   },
   /** removes a description from the list, and leaves its file */

@@ -30,6 +30,7 @@ import { DESCRIPTION_NAME, descriptionBeside, isComposeAt, starterFor } from './
 import { draftNameOf, draftSourceAt } from './draft-source'
 import { findProject } from './projects'
 import { readSurvey } from './surveys'
+import { passTrustToEdit } from './trust'
 
 const LISTED_MAX = 50
 /** What the description of each example runs, from its folder. */
@@ -49,7 +50,7 @@ type Entry = z.infer<typeof entry>
 export class SystemLibrary {
   private readonly folder: string
 
-  constructor(data: DataFolder) {
+  constructor(private readonly data: DataFolder) {
     this.folder = join(data.root, 'systems')
   }
 
@@ -135,16 +136,18 @@ export class SystemLibrary {
    * @param expected version that the text is based on; null = overwrite whatever is there
    * @throws FaultlineError `busy` when another program has changed the file since
    */
-  save(id: string, text: string, expected: string | null): OwnSystemText {
+  save(id: string, text: string, expected: string | null, keepsTrust = false): OwnSystemText {
     const { file, isComposeFile: wasComposeFile } = this.entryOf(id)
     if (wasComposeFile || isComposeAt(file)) {
       const created = this.create(dirname(file), text)
       this.forget(id)
       return created
     }
-    if (expected !== null && existsSync(file) && withText(file).version !== expected)
+    const before = expected !== null && existsSync(file) ? withText(file) : null
+    if (before && before.version !== expected)
       throw new FaultlineError('busy', message.archive.plans.changed(basename(file)), message.ownSystems.chooseVersion)
     replaceFile(file, text)
+    if (before && keepsTrust) passTrustToEdit(this.data, file, before.text, text)
     return withText(file)
   }
 

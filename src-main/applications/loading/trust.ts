@@ -134,6 +134,17 @@ export function passTrustOn(
   if (shown) rememberShown(data, heir, shown)
 }
 
+/**
+ * Lets the answer for a description count after a person has changed it in a form. Its own parts, seed files and compose
+ * project count as they were accepted, so a change to any of them is still asked about.
+ */
+export function passTrustToEdit(data: DataFolder, file: string, before: string, after: string): void {
+  const { description } = parseSystem(before, dirname(file))
+  // An answer that allows all hosts ends with any change, and only the question tells of that.
+  if (description && !allowsAllHosts(data, reviewedOf({ file, text: before, isShipped: false }, description)))
+    passTrustOn(data, file, before, after)
+}
+
 const recordOf = (data: DataFolder, hash: string): string => join(data.root, 'trusted-systems', hash)
 const shownRecordOf = (data: DataFolder, file: string): string => recordOf(data, `${sha256Of(placeOf(file))}.json`)
 

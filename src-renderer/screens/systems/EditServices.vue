@@ -25,6 +25,8 @@ const chosen = ref('')
 const forms = ref<Record<string, ServiceForm>>({})
 /** the description with the servers that were added or removed, and without the values of the forms */
 const base = ref('')
+/** the description when the dialog was opened */
+let original = ''
 const servers = ref<{ name: string; use: string }[]>([])
 
 const all = computed(() => (ownSystems.valid ? servicesAndSteps(ownSystems.valid) : []))
@@ -49,7 +51,7 @@ const edited = computed(() => {
 function open(): void {
   const { text } = ownSystems
   const failed = trial.state?.steps.find(({ ok, warning }) => !ok && !warning)?.node ?? ''
-  base.value = text
+  base.value = original = text
   forms.value = Object.fromEntries(editable.value.map(({ name }) => [name, readServiceForm(text, name)]))
   servers.value = all.value.flatMap(({ name, part }) =>
     part === null ? [] : { name, use: valueAt(text, `services.${name}.use`) ?? '' },
@@ -81,7 +83,7 @@ function removeServer(name: string): void {
 }
 
 function save(): void {
-  void ownSystems.apply(edited.value.text)
+  void ownSystems.apply(edited.value.text, original)
   isOpen.value = false
 }
 </script>

@@ -125,6 +125,41 @@ it('reaches the editor of the window, also before the text that uses it is saved
   })
 })
 
+describe('an edit in the form of services', () => {
+  const EDITED = `${DESCRIPTION}promises: { within: 9s }\n`
+
+  function trusted() {
+    const made = team()
+    const library = new SystemLibrary(made.data)
+    const { id, version } = library.open(made.file)
+    const entry = () => systemEntryOf(made.file, '.', made.data)
+    trustVersion(made.file, entry().version!, made.data)
+    return { ...made, library, id, version, entry }
+  }
+
+  it.each([true, false])('keeps the trust, and one in the editor does not: %s', (isOfForm) => {
+    const { library, id, version, entry } = trusted()
+    library.save(id, EDITED, version, isOfForm)
+    expect(entry()).toMatchObject({ isTrusted: isOfForm, found: { description: {} } })
+  })
+
+  it('gets no trust if another program has changed the description', () => {
+    const { library, id, file, version, entry } = trusted()
+    writeFileSync(file, `# theirs\n${DESCRIPTION}`)
+    expect(() => library.save(id, EDITED, version, true)).toThrow(expect.objectContaining({ code: 'busy' }))
+    library.save(id, EDITED, library.read(id).version, true)
+    expect(entry().isTrusted).toBe(false)
+  })
+
+  it('gets no trust if a part has changed, or the file is overwritten', () => {
+    const [changed, overwritten] = [trusted(), trusted()]
+    writeFileSync(changed.partFile, `# theirs\n${PART}`)
+    changed.library.save(changed.id, EDITED, changed.version, true)
+    overwritten.library.save(overwritten.id, EDITED, null, true)
+    expect([changed.entry().isTrusted, overwritten.entry().isTrusted]).toEqual([false, false])
+  })
+})
+
 describe('a value with callers', () => {
   function placed(each: string) {
     const { folder, file } = team(`${PART}values: { all: { callers: "${each}", join: " " } }\n`)
