@@ -111,19 +111,12 @@ function rowOf(change: TimeoutChange, timeouts: Timeouts): Cell[] {
   const side = sideOf(ms, range)
   const today = ms === null ? say.none(waits.answer!.watched_ms) : say.today(ms, side)
   const place = setting?.place && `${setting.place.file.split(/[\\/]/).at(-1)!}:${setting.place.line}`
+  const noSetting = wereSettingsSought(timeouts) ? say.inCode : say.notSought
   return [
     nameOf(change, timeouts.advice!.changes),
     side === null ? today : signed('bad', today),
     rangeText(range),
-    setting
-      ? place
-        ? grammar.noted(setting.name, place)
-        : setting.name
-      : ms === null
-        ? null
-        : wereSettingsSought(timeouts)
-          ? say.inCode
-          : say.notSought,
+    setting ? (place ? grammar.noted(setting.name, place) : setting.name) : ms === null ? null : noSetting,
   ]
 }
 
