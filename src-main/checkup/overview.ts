@@ -1,10 +1,12 @@
 /** Reads what is known about a system from its check-ups, and from its runs that have sent one request at a time. */
-import { hasNoLoad } from '@shared/checkup/checkup'
+import { isDeepStrictEqual } from 'node:util'
+import { type Checkup, hasNoLoad } from '@shared/checkup/checkup'
 import { trackWeaknesses } from '@shared/checkup/history/list'
-import { askedQuestions, measuredLinks, type Overview, valuesKey } from '@shared/checkup/overview/overview'
+import { askedQuestions, measuredLinks, type Overview, type SystemToday, valuesKey } from '@shared/checkup/overview/overview'
 import { namesItsFaults } from '@shared/plan/templates/finding-plan'
 import { isUsable } from '@shared/run/evidence'
 import type { RunSummary } from '@shared/run/run-summary'
+import type { ComparisonResult } from '@shared/run/studies/comparison'
 import { readYaml } from '@shared/yaml/yaml'
 import type { Store } from '../store/store'
 import { acceptedBy, checkupsOf, identityOf } from './history'
@@ -55,6 +57,25 @@ export function overviewsOf(store: Store, system: string): Overview[] {
       last: checkups[0]?.checkup ?? null,
     }
   })
+}
+
+/** Returns what is known today about the system of a stored check-up, with the same values. */
+export function readToday(store: Store, { checkup, subject }: Checkup): SystemToday {
+  const { weaknesses, links } = overviewsOf(store, subject.system).find(
+    ({ set }) => valuesKey(set) === valuesKey(subject.set),
+  )!
+  const configurationIn = (planText: string) => {
+    const { system = '', settings, env } = clusterIn(planText)
+    return [identityOf(system), settings, env]
+  }
+  const own = configurationIn(store.studies.load(checkup)!.planText)
+  const compared = store.studies.list('figures').flatMap(({ end, planText, ...record }) => {
+    const result = record.result as ComparisonResult | null
+    const isAnswer = end === 'COMPLETED' && result !== null && 'link' in result && result.valid
+    return isAnswer && isDeepStrictEqual(configurationIn(planText), own) ? result : []
+  })
+  const comparisons = [...Map.groupBy(compared, ({ link }) => link).values()].map(([newest]) => newest!)
+  return { weaknesses, links, comparisons }
 }
 
 /** Whether a run had no load, belongs to no study, and has changed no setting or variable of the system. */

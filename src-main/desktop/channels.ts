@@ -170,10 +170,11 @@ export function shellHandlers(
       const model = await ask('repeat:result', { repeat })
       return saveReport(model.result.title, repeat, format, () => renderRepeat(model, format, print))
     },
-    'checkup:save': async ({ checkup, format }) => {
+    'checkup:save': async ({ checkup, format, withToday }) => {
       const result = await ask('checkup:result', { checkup })
+      const today = withToday ? await ask('checkup:today', { checkup }) : undefined
       return saveReport(result.title, checkup, format, () =>
-        renderCheckup(result, format, print, (run) => ask('run:result', { run })),
+        renderCheckup(result, format, print, (run) => ask('run:result', { run }), today),
       )
     },
     'comparison:save': async ({ comparison, format }) => {

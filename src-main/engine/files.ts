@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
 import type { Handlers } from '@shared/api/contract'
+import type { Checkup } from '@shared/checkup/checkup'
 import { FaultlineError, messageOf } from '@shared/failure'
 import { message } from '@shared/languages/message'
 import { otherMeasuringPids } from '../lab/janitor/measuring'
@@ -17,7 +18,7 @@ import { forecastOf } from '../raft/sim/forecast'
 import { answerRequests, endWith } from './answering'
 import { Archive } from '../run/archive/archive'
 import { callByCallPlanText, systemPlanText, timeoutsPlanText, wholeReference } from '../plans/system-plan'
-import { overviewsOf } from '../checkup/overview'
+import { overviewsOf, readToday } from '../checkup/overview'
 import { examineSystem, listWithContinuing, previewCheckup, storedCheckup } from '../checkup/checkups'
 import { Comparisons, estimatePlanMs } from '../studies/compare/comparisons'
 import { Continuing } from '../studies/continuing'
@@ -73,6 +74,12 @@ function boot(): void {
     if (isMeasuring())
       throw new FaultlineError('busy', message.archive.window.noForecast, message.archive.window.waitForRun)
     return simulate()
+  }
+
+  function requireCheckup(id: string): Checkup {
+    const result = storedCheckup(archive.store, id)
+    if (!result) throw new FaultlineError('not-found', message.checkups.errors.notFound(id))
+    return result
   }
 
   answerRequests({
@@ -200,11 +207,8 @@ function boot(): void {
           ? previewCheckup(await examineSystem(request.checkup, homedir(), archive.data)).expectedMs
           : estimatePlanMs(request.text, request.runs, archive.store),
     }),
-    'checkup:result': ({ checkup }) => {
-      const result = storedCheckup(archive.store, checkup)
-      if (!result) throw new FaultlineError('not-found', message.checkups.errors.notFound(checkup))
-      return result
-    },
+    'checkup:result': ({ checkup }) => requireCheckup(checkup),
+    'checkup:today': ({ checkup }) => readToday(archive.store, requireCheckup(checkup)),
     'engine:shutdown': () => {
       setImmediate(exit)
       return { cleanup: null }

@@ -3,6 +3,8 @@ import { Worker } from 'node:worker_threads'
 import { builtFile } from '@shared/built-file'
 import { language } from '@shared/languages/language'
 import { describeCheckup } from '@shared/checkup/document/checkup'
+import { withToday } from '@shared/checkup/document/today'
+import type { SystemToday } from '@shared/checkup/overview/overview'
 import { describeRepeat, type RepeatModel, spreadText } from '@shared/result/studies/repeat'
 import type { Checkup } from '@shared/checkup/checkup'
 import { csvOf, renderCsv } from './csv'
@@ -15,7 +17,7 @@ export const scriptFormats = {
   repeatJunit: renderRepeatJunit,
   repeatSummary: ({ result }: RepeatModel) => [result.summary, ...result.expectations.map(spreadText)].join(' '),
   gateJunit: renderGateJunit,
-  checkupCsv: (checkup: Checkup) => csvOf(describeCheckup(checkup)),
+  checkupCsv: (checkup: Checkup, today?: SystemToday) => csvOf(withToday(describeCheckup(checkup), checkup, today)),
   checkupJunit: renderCheckupJunit,
 }
 type ScriptFormat = keyof typeof scriptFormats

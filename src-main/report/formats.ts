@@ -9,6 +9,8 @@ import type { Document } from '@shared/result/document'
 import { forPrint } from '@shared/result/for-print'
 import type { DocumentFormat, RepeatFormat, ReportFormat } from '@shared/result/formats'
 import { describeCheckup } from '@shared/checkup/document/checkup'
+import { withToday } from '@shared/checkup/document/today'
+import type { SystemToday } from '@shared/checkup/overview/overview'
 import { describeRepeat, type RepeatModel } from '@shared/result/studies/repeat'
 import type { ReportModel } from '@shared/run/report'
 import type { Checkup } from '@shared/checkup/checkup'
@@ -59,17 +61,20 @@ export async function renderRepeat(
   return format === 'csv' ? forScripts('repeatCsv', model) : renderDocument(describeRepeat(model), format, print)
 }
 
+/** @param today opens the report. JUnit has no place for it, and stays the record of the check-up */
 export async function renderCheckup(
   checkup: Checkup,
   format: RepeatFormat,
   print: Printer,
   modelOf: ModelOf,
+  today?: SystemToday,
 ): Promise<string | Uint8Array> {
-  if (format === 'json') return `${JSON.stringify(checkup, null, 2)}\n`
+  if (format === 'json') return `${JSON.stringify({ ...checkup, today }, null, 2)}\n`
   if (format === 'junit') return forScripts('checkupJunit', checkup)
-  if (format === 'csv') return forScripts('checkupCsv', checkup)
-  if (format === 'md') return commentOf(describeCheckup(checkup, { evidenceOf: () => [] }))
-  return renderDocument(await checkupPage(checkup, modelOf, { hasFilms: format === 'html' }), format, print)
+  if (format === 'csv') return forScripts('checkupCsv', checkup, today)
+  if (format === 'md') return commentOf(withToday(describeCheckup(checkup, { evidenceOf: () => [] }), checkup, today))
+  const page = await checkupPage(checkup, modelOf, { hasFilms: format === 'html' })
+  return renderDocument(withToday(page, checkup, today), format, print)
 }
 
 /** @throws FaultlineError when the browser engine fails; HTML still works then */

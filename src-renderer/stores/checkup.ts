@@ -135,8 +135,8 @@ export const checkup = createStore('checkup', () => {
     if (result.ok) stored.value = result.value
   }
 
-  const save = (format: RepeatFormat, id = shown.value!.checkup): Promise<void> =>
-    saveFile(() => call('checkup:save', { checkup: id, format }))
+  const save = (format: RepeatFormat): Promise<void> =>
+    saveFile(() => call('checkup:save', { checkup: shown.value!.checkup, format }))
 
   /** Follows the progress. Returns a function that ends this. */
   function watchProgress(): () => void {

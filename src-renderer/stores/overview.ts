@@ -5,10 +5,11 @@ import type { KnownWeakness } from '@shared/checkup/history/history'
 import { type Entry, hasKey, isPending, listEntries } from '@shared/checkup/overview/entries'
 import { valuesKey } from '@shared/checkup/overview/overview'
 import { withAcceptance } from '@shared/descriptions/editing/accepted'
+import type { RepeatFormat } from '@shared/result/formats'
 import { t } from '../i18n'
 import { checkup } from './checkup'
-import { loadable } from './engine'
-import { notice } from './notice'
+import { call, loadable } from './engine'
+import { notice, saveFile } from './notice'
 import { ownSystems } from './ownSystems'
 import { createStore } from './store'
 import { systemPage } from './systemPage'
@@ -71,5 +72,9 @@ export const overview = createStore('overview', () => {
     await ownSystems.apply(edited)
   }
 
-  return { all, shown, failure: loading.failure, chosenValues, chosen, selected, entries, progress, load, accept }
+  /** Saves the last whole check-up, after what the page shows today. */
+  const save = (format: RepeatFormat): Promise<void> =>
+    saveFile(() => call('checkup:save', { checkup: shown.value!.lastWhole!, format, withToday: true }))
+
+  return { all, shown, failure: loading.failure, chosenValues, chosen, selected, entries, progress, load, accept, save }
 })

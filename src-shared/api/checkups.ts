@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { textSchema } from '../languages/schema'
 import { repeatFormatNames } from '../result/formats'
 import type { Checkup } from '../checkup/checkup'
-import type { Overview } from '../checkup/overview/overview'
+import type { Overview, SystemToday } from '../checkup/overview/overview'
 
 const id = z.string().regex(/^[\w-]{1,64}$/)
 
@@ -79,9 +79,16 @@ export const checkupChannels = {
   },
   /** for each weakness in the order of the page, why it can't be played as a drill; null = it can */
   'checkup:drills': { by: 'files', request: z.object({ checkup: id }), response: z.array(textSchema.nullable()) },
+  /** what is known today about the system of a check-up */
+  'checkup:today': {
+    by: 'files',
+    request: z.object({ checkup: id }),
+    response: z.custom<SystemToday>((value) => typeof value === 'object' && value !== null && 'links' in value),
+  },
+  /** `withToday`: the report opens with the state of the system today, as its page shows it */
   'checkup:save': {
     by: 'shell',
-    request: z.object({ checkup: id, format: z.enum(repeatFormatNames) }),
+    request: z.object({ checkup: id, format: z.enum(repeatFormatNames), withToday: z.boolean().optional() }),
     response: z.object({ path: z.string().nullable() }),
   },
 } as const

@@ -66,8 +66,13 @@ test('a missing timeout is found, fixed in the code, seen to be gone, and gets a
   await expect(page.getByText('Set PRICES_TIMEOUT_MS to 300 ms')).toBeVisible()
   await shoot(page, 'fix-value')
 
+  await page.getByRole('button', { name: /^← / }).click()
+  await expect(weaknessIn('Gone')).toBeVisible()
   await saveInto(app, saved)
   await button('Save report').click()
   await page.getByRole('menuitem', { name: 'HTML' }).click()
   await expect.poll(() => readdirSync(saved)).toEqual([expect.stringMatching(/\.html$/)])
+  await expect
+    .poll(() => readFileSync(join(saved, readdirSync(saved)[0]!), 'utf8'))
+    .toMatch(/Gone.*?web doesn’t time out on prices.*?no longer show it.*?Set PRICES_TIMEOUT_MS to 300.ms.*?Last check-up/s)
 })

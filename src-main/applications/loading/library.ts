@@ -134,6 +134,7 @@ export class SystemLibrary {
 
   /**
    * @param expected version that the text is based on; null = overwrite whatever is there
+   * @param keepsTrust the user has made all changes since that version in a form
    * @throws FaultlineError `busy` when another program has changed the file since
    */
   save(id: string, text: string, expected: string | null, keepsTrust = false): OwnSystemText {

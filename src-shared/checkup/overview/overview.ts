@@ -1,6 +1,7 @@
 /** What is known about a system today: its weaknesses, the figures of its links, and its open questions. */
 import type { EffectQuestion } from '../../call-by-call/effects'
 import type { Report } from '../../run/report'
+import type { ValuesResult } from '../../run/studies/value-comparison'
 import { figuresOf, type LinkTimeouts, longestTimeout, type Timeouts } from '../../timeouts/timeouts'
 import type { WeaknessList } from '../history/history'
 
@@ -13,6 +14,12 @@ export interface Overview extends WeaknessList {
   /** the ids of its newest check-up that is no recheck, and of the newest of any kind; null = there is none */
   lastWhole: string | null
   last: string | null
+}
+
+/** What the report of a system's page adds to its last whole check-up. */
+export interface SystemToday extends Pick<Overview, 'weaknesses' | 'links'> {
+  /** the newest finished comparison of values for the timeout of each link */
+  comparisons: ValuesResult[]
 }
 
 export interface MeasuredLink extends Pick<LinkTimeouts, 'link' | 'timeout_ms' | 'calls'> {

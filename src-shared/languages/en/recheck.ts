@@ -62,6 +62,18 @@ export const recheck = {
     more: (count: number) => `and ${count} more`,
   },
 
+  today: {
+    title: 'Current state',
+    headline: (open: number) => (open === 0 ? 'NO OPEN WEAKNESS' : plural(open, 'OPEN WEAKNESS', 'OPEN WEAKNESSES')),
+    sources: 'Each row has the latest result and its time. The last check-up follows below, as it was measured.',
+    partial: 'That check-up did not run all its experiments.',
+    columns: { state: 'State', weakness: 'Weakness', checked: 'Last checked', evidence: 'Evidence' },
+    measured: { link: 'Link', timeout: 'Timeout', time: 'Last measured' },
+    compared: { link: 'Link', advice: 'Recommendation', time: 'Compared' },
+    checkup: 'Last check-up',
+    asMeasured: 'The verdict and the evidence below are from the check-up of',
+  },
+
   list: {
     title: 'Weaknesses',
     states: {

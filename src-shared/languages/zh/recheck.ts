@@ -54,6 +54,18 @@ export const recheck: typeof en.recheck = {
     more: (count) => `另有 ${count} 个`,
   },
 
+  today: {
+    title: '当前状态',
+    headline: (open) => (open === 0 ? '没有未解决的弱点' : `${open} 个未解决的弱点`),
+    sources: '每一行都是最新的结果及其时间。最近一次体检的原始结果附在后面。',
+    partial: '那次体检没有运行全部实验。',
+    columns: { state: '状态', weakness: '弱点', checked: '最近检查', evidence: '证据' },
+    measured: { link: '链路', timeout: '超时', time: '最近测量' },
+    compared: { link: '链路', advice: '建议', time: '比较时间' },
+    checkup: '最近一次体检',
+    asMeasured: '以下结论和证据来自那次体检，时间是',
+  },
+
   list: {
     title: '弱点',
     states: { open: '未解决', accepted: '已接受', expected: '预期之内', obsolete: '不再适用', gone: '已消除' },

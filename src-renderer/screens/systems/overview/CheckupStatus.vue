@@ -60,7 +60,7 @@ const isPartial = computed(() => last.value && (last.value.end !== 'COMPLETED' |
         <button type="button" class="action" :disabled="checkup.isMeasuring" @click="checkup.open(last.checkup)">
           {{ say.open }}
         </button>
-        <SaveMenu :formats="repeatFormatNames" @save="checkup.save($event, last.checkup)" />
+        <SaveMenu :formats="repeatFormatNames" @save="overview.save" />
       </template>
     </div>
   </div>
