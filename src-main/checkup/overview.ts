@@ -2,7 +2,13 @@
 import { isDeepStrictEqual } from 'node:util'
 import { type Checkup, hasNoLoad } from '@shared/checkup/checkup'
 import { trackWeaknesses } from '@shared/checkup/history/list'
-import { askedQuestions, measuredLinks, type Overview, type SystemToday, valuesKey } from '@shared/checkup/overview/overview'
+import {
+  askedQuestions,
+  measuredLinks,
+  type Overview,
+  type SystemToday,
+  valuesKey,
+} from '@shared/checkup/overview/overview'
 import { namesItsFaults } from '@shared/plan/templates/finding-plan'
 import { isUsable } from '@shared/run/evidence'
 import type { RunSummary } from '@shared/run/run-summary'

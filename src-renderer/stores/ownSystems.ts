@@ -191,7 +191,8 @@ export const ownSystems = createStore('ownSystems', () => {
 
   let saving: Promise<boolean> | null = null
   /** Saves the text, once even after a double click. */
-  const save = (overwrite = false, keepsTrust = false): Promise<boolean> => (saving ??= write(overwrite, keepsTrust).finally(() => (saving = null)))
+  const save = (overwrite = false, keepsTrust = false): Promise<boolean> =>
+    (saving ??= write(overwrite, keepsTrust).finally(() => (saving = null)))
 
   /** Returns why a text is not a valid description; null = it is one. */
   const errorIn = (other: string): Text | null =>

@@ -112,7 +112,9 @@ export const systemChannels = {
   'own-system:save': {
     by: 'files',
     request: z.object({
- id, text: z.string().max(1024 * 1024), version: z.string().nullable(),
+      id,
+      text: z.string().max(1024 * 1024),
+      version: z.string().nullable(),
       /** all changes since that version were made in a form, so the text is trusted if that version is */
       keepsTrust: z.boolean().optional(),
     }),

@@ -74,5 +74,7 @@ test('a missing timeout is found, fixed in the code, seen to be gone, and gets a
   await expect.poll(() => readdirSync(saved)).toEqual([expect.stringMatching(/\.html$/)])
   await expect
     .poll(() => readFileSync(join(saved, readdirSync(saved)[0]!), 'utf8'))
-    .toMatch(/Gone.*?web doesn’t time out on prices.*?no longer show it.*?Set PRICES_TIMEOUT_MS to 300.ms.*?Last check-up/s)
+    .toMatch(
+      /Gone.*?web doesn’t time out on prices.*?no longer show it.*?Set PRICES_TIMEOUT_MS to 300.ms.*?Last check-up/s,
+    )
 })

@@ -54,8 +54,7 @@ function atWork(dies: Experiment, subject: Subject, control: Report | null): Exp
   const { id, entries } = dies
   const { name } = subject.service
   const used = (control?.links ?? []).filter(
-    ({ link, periods }) =>
-      callerOf(link) === name && periods[0]?.sent_bytes && !control!.unused_links?.includes(link),
+    ({ link, periods }) => callerOf(link) === name && periods[0]?.sent_bytes && !control!.unused_links?.includes(link),
   )
   // Its jobs come over one of the others, or from the same database.
   const link = (

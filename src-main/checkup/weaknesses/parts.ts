@@ -152,7 +152,11 @@ function partOf(found: Explanation & { known?: Weakness }, one: Case, { attempt,
 }
 
 /** Where nothing is blamed, the place is what was broken, or else the service that gets the requests. */
-function blamedPlace({ link, service }: Explanation, requests: string[], one: Case): Pick<Weakness, 'link' | 'service'> {
+function blamedPlace(
+  { link, service }: Explanation,
+  requests: string[],
+  one: Case,
+): Pick<Weakness, 'link' | 'service'> {
   const { broken, basis } = one
   if (link || service) return { ...(link && { link }), ...(service && { service }) }
   if (!has(basis.plan, 'services')) return {}

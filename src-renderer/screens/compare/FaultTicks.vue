@@ -12,7 +12,9 @@ const SLOW_MS = { min: 1, max: 10_000 }
 const say = t.study.faults
 const rows = computed(() =>
   Array.from(
-    Map.groupBy(question.offered, ({ caller, callee }) => placeLabel(caller === null ? callee : { from: caller, to: callee })),
+    Map.groupBy(question.offered, ({ caller, callee }) =>
+      placeLabel(caller === null ? callee : { from: caller, to: callee }),
+    ),
     ([link, faults]) => ({ link, cells: FAULT_EFFECTS.map((effect) => faults.find((one) => one.effect === effect)) }),
   ),
 )

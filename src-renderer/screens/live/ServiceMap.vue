@@ -50,36 +50,36 @@ const links = computed(() =>
 
 <template>
   <MapFrame :places="places" @space="size = $event">
-        <g
-          v-for="link in links"
-          :key="link.name"
-          :class="['link', link.state, { failing: link.flow?.isFailing, offered: link.button.role }]"
-          :data-link="link.from === USERS ? `users->${link.to}` : link.name"
-          :data-state="link.state"
-        >
-          <title>{{ link.title }}</title>
-          <path class="line" :d="link.path" :stroke-width="link.strokePx" />
-          <polygon :points="link.arrow" />
-          <path v-if="link.button.role" class="hit" :d="link.path" v-bind="link.button" />
-        </g>
-        <g
-          v-for="{ name, label, flow, mark } in links"
-          :key="name"
-          class="label"
-          :data-label="name"
-          :transform="`translate(${label.x} ${label.y})`"
-        >
-          <text v-if="flow" :class="['flow', { failing: flow.isFailing }]" :y="mark ? -11 : -6">{{ flow.label }}</text>
-          <template v-if="mark">
-            <rect :x="-mark.widthPx / 2" y="-8" :width="mark.widthPx" height="16" rx="8" />
-            <text class="mark" y="3.5">{{ mark.text }}</text>
-          </template>
-        </g>
-        <ServiceBox v-for="box in shown.boxes" :key="box.name" :box="box" :title-of="titleOf" :button="button" />
+    <g
+      v-for="link in links"
+      :key="link.name"
+      :class="['link', link.state, { failing: link.flow?.isFailing, offered: link.button.role }]"
+      :data-link="link.from === USERS ? `users->${link.to}` : link.name"
+      :data-state="link.state"
+    >
+      <title>{{ link.title }}</title>
+      <path class="line" :d="link.path" :stroke-width="link.strokePx" />
+      <polygon :points="link.arrow" />
+      <path v-if="link.button.role" class="hit" :d="link.path" v-bind="link.button" />
+    </g>
+    <g
+      v-for="{ name, label, flow, mark } in links"
+      :key="name"
+      class="label"
+      :data-label="name"
+      :transform="`translate(${label.x} ${label.y})`"
+    >
+      <text v-if="flow" :class="['flow', { failing: flow.isFailing }]" :y="mark ? -11 : -6">{{ flow.label }}</text>
+      <template v-if="mark">
+        <rect :x="-mark.widthPx / 2" y="-8" :width="mark.widthPx" height="16" rx="8" />
+        <text class="mark" y="3.5">{{ mark.text }}</text>
+      </template>
+    </g>
+    <ServiceBox v-for="box in shown.boxes" :key="box.name" :box="box" :title-of="titleOf" :button="button" />
     <template #outside>
-    <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"
-      ><span aria-hidden="true" :style="menu.style"
-    /></MenuBox>
+      <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"
+        ><span aria-hidden="true" :style="menu.style"
+      /></MenuBox>
     </template>
   </MapFrame>
 </template>

@@ -63,7 +63,18 @@ const markRows = computed(() => [
           <circle :cx="x" :cy="y" :r="places.nodePx" />
           <text :x="x" :y="y + 4">{{ id }}</text>
         </g>
-        <MarkRow v-for="{ place, label, x, y } in markRows" :key="place" :data-marks="place" :entries="entriesAt(place, findings?.marks)" :x="x" :y="y" :label="label" :selected="findings?.selected ?? null" @entry="emit('entry', $event)" @more="emit('entry', $event)" />
+        <MarkRow
+          v-for="{ place, label, x, y } in markRows"
+          :key="place"
+          :data-marks="place"
+          :entries="entriesAt(place, findings?.marks)"
+          :x="x"
+          :y="y"
+          :label="label"
+          :selected="findings?.selected ?? null"
+          @entry="emit('entry', $event)"
+          @more="emit('entry', $event)"
+        />
       </svg>
       <p class="about soft grow">{{ say.cluster(grammar.and(nodes)) }}</p>
     </div>

@@ -76,7 +76,10 @@ export function answersOf(checkup: Checkup): Section {
     { ...verdict, lines: [verdict.sentence] },
     mapOf(checkup, marked, texts.checkupReport.map.rows),
     ...invalid.map((why) => warning(translated(why))),
-    { ...table('answers', [texts.checkupReport.summary.columns.number, ...Object.values(say.columns)], rows), isMain: true as const },
+    {
+      ...table('answers', [texts.checkupReport.summary.columns.number, ...Object.values(say.columns)], rows),
+      isMain: true as const,
+    },
     closingOf(checkup),
   ]
   return section('verdict', texts.checkupReport.summary.title, blocks, { isBelow: true })

@@ -43,8 +43,18 @@ export function withToday(document: Document, checkup: Checkup, today?: SystemTo
     listedIn(checkup).map(({ id }, at) => [weaknessSectionId(at + 1), entries.find((one) => hasKey(one, id))]),
   )
   const sections: Section[] = [
-    section('today', say.title, [verdictOfToday(entries, checkup), ...weaknessTable(entries), ...timeoutTables(today)], { isBelow: true }),
-    { ...opening!, isTitled: true, title: say.checkup, blocks: [note([say.asMeasured, ' ', timeOf(checkup)]), ...opening!.blocks] },
+    section(
+      'today',
+      say.title,
+      [verdictOfToday(entries, checkup), ...weaknessTable(entries), ...timeoutTables(today)],
+      { isBelow: true },
+    ),
+    {
+      ...opening!,
+      isTitled: true,
+      title: say.checkup,
+      blocks: [note([say.asMeasured, ' ', timeOf(checkup)]), ...opening!.blocks],
+    },
     ...others.map((one) => withState(one, bySection.get(one.id))),
   ]
   return { ...document, parts: [{ ...first!, sections }, ...rest] }
@@ -64,7 +74,10 @@ function weaknessTable(entries: readonly Known[]): Block[] {
   const rows = entries.map((entry): Cell[] => {
     const { ended, last_seen: seen, weakness } = entry.known
     const evidence = translated((ended ?? weakness).sentence)
-    const text = entry.state === 'accepted' ? grammar.sentences([evidence, grammar.labelled(states.accepted, weakness.accepted!)]) : evidence
+    const text =
+      entry.state === 'accepted'
+        ? grammar.sentences([evidence, grammar.labelled(states.accepted, weakness.accepted!)])
+        : evidence
     return [signed(entry.tone, states[entry.known.state]), translated(entry.title), timeOf(ended ?? seen), text]
   })
   return rows.length > 0 ? [table('today', Object.values(say.columns), rows)] : []
@@ -75,7 +88,11 @@ function verdictOfToday(entries: readonly Known[], { end, left_out }: Checkup): 
   const open = entries.filter(({ state }) => state === 'open')
   const tone = (['bad', 'weak'] as const).find((one) => open.some((entry) => entry.tone === one)) ?? 'open'
   const isPartial = end !== 'COMPLETED' || left_out !== undefined
-  return verdictBlock(tone, say.headline(open.length), grammar.sentences([say.sources, ...(isPartial ? [say.partial] : [])]))
+  return verdictBlock(
+    tone,
+    say.headline(open.length),
+    grammar.sentences([say.sources, ...(isPartial ? [say.partial] : [])]),
+  )
 }
 
 function timeoutTables({ links, comparisons }: SystemToday): Block[] {

@@ -145,7 +145,11 @@ export function overviewOf(checkup: Checkup): Block[] {
     .slice(0, LISTED_MAX)
     .map((one, i) => [String(i + 1), rated(say.harms[harmOf(one)], one), translated(one.title)])
   return present<Block>([
-    mapOf(checkup, all.map((weakness, i) => ({ weakness, number: i + 1 })), say.map.marks),
+    mapOf(
+      checkup,
+      all.map((weakness, i) => ({ weakness, number: i + 1 })),
+      say.map.marks,
+    ),
     next !== '' && advice(next),
     ...(hasNews ? blindSpotsIn(checkup) : []).map(warning),
     ...idleEntries(checkup).map(warning),

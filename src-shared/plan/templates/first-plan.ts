@@ -80,8 +80,13 @@ export function firstPlan(
 }
 
 /** Returns the entries of a timeline in which the faults follow each other with pauses, and its length. */
-export const scheduleFaults = (faults: readonly FirstFault[], faultS: number): { entries: string[]; lengthS: number } => ({
-  entries: faults.map(({ id, fault }, at) => `{ id: ${id}, at: ${at * (faultS + PAUSE_S)}s, for: ${faultS}s, ${fault} }`),
+export const scheduleFaults = (
+  faults: readonly FirstFault[],
+  faultS: number,
+): { entries: string[]; lengthS: number } => ({
+  entries: faults.map(
+    ({ id, fault }, at) => `{ id: ${id}, at: ${at * (faultS + PAUSE_S)}s, for: ${faultS}s, ${fault} }`,
+  ),
   lengthS: Math.max(0, faults.length - 1) * (faultS + PAUSE_S) + faultS,
 })
 

@@ -135,7 +135,11 @@ it.each(['shop', 'ticket-shop'])('each fault that is offered for a link of %s gi
 it('a link is broken with the values that the page shows', () => {
   const { description } = readSystem('shop', '.').found
   const text = breakingPlan('shop', description, 'orders->payments', actionsOnLink('orders->payments', description)[0]!)
-  const planWith = (...set: string[]) => checkedPlan(systemPlanText({ system: 'shop', set }, '.', () => text), '.').plan
+  const planWith = (...set: string[]) =>
+    checkedPlan(
+      systemPlanText({ system: 'shop', set }, '.', () => text),
+      '.',
+    ).plan
   const [usual, other] = [planWith(), planWith('payTimeout=777ms', 'seed=5')]
   expect(JSON.stringify(usual.cluster.described)).not.toContain('777')
   expect(JSON.stringify(other.cluster.described!.settings)).toContain('777')

@@ -14,20 +14,38 @@ const { model } = judgeRecord('weaknesses/retry-storm')
 const LATER = { checkup: 'later', started: '2099-01-02T03:04:05.000Z' }
 
 const listOf = (...checkups: Checkup[]) => trackWeaknesses(checkups).map(({ known }) => known)
-const todayWith = (news: Partial<SystemToday>): SystemToday => ({ weaknesses: listOf(checkup), links: [], comparisons: [], ...news })
+const todayWith = (news: Partial<SystemToday>): SystemToday => ({
+  weaknesses: listOf(checkup),
+  links: [],
+  comparisons: [],
+  ...news,
+})
 const reportOf = async (today?: SystemToday, format: RepeatFormat = 'md'): Promise<string> =>
-  String(await renderCheckup(checkup, format, () => Promise.reject(new Error('no PDF')), () => Promise.resolve(model), today))
+  String(
+    await renderCheckup(
+      checkup,
+      format,
+      () => Promise.reject(new Error('no PDF')),
+      () => Promise.resolve(model),
+      today,
+    ),
+  )
 
 it('is the check-up alone if nothing has happened since', async () =>
   expect(await reportOf(todayWith({}))).toBe(await reportOf()))
 
-it.each(['md', 'html'] as const)('opens with a weakness that is gone, and keeps its old evidence apart: %s', async (format) => {
-  const ended = { ...LATER, sentence: 'It no longer shows.' }
-  const weaknesses = listOf(checkup).map((one) => (one.state === 'open' ? { ...one, state: 'gone' as const, ended } : one))
-  expect(await reportOf(todayWith({ weaknesses }), format)).toMatch(
-    /NO OPEN WEAKNESS.*Gone.*02 Jan 2099.*It no longer shows.*Last check-up.*1 WEAKNESS.*\(Gone\).*02 Jan 2099/s,
-  )
-})
+it.each(['md', 'html'] as const)(
+  'opens with a weakness that is gone, and keeps its old evidence apart: %s',
+  async (format) => {
+    const ended = { ...LATER, sentence: 'It no longer shows.' }
+    const weaknesses = listOf(checkup).map((one) =>
+      one.state === 'open' ? { ...one, state: 'gone' as const, ended } : one,
+    )
+    expect(await reportOf(todayWith({ weaknesses }), format)).toMatch(
+      /NO OPEN WEAKNESS.*Gone.*02 Jan 2099.*It no longer shows.*Last check-up.*1 WEAKNESS.*\(Gone\).*02 Jan 2099/s,
+    )
+  },
+)
 
 it('has the time of the recheck that has seen a weakness again', async () =>
   expect(await reportOf(todayWith({ weaknesses: listOf(checkup, { ...checkup, ...LATER }) }))).toMatch(

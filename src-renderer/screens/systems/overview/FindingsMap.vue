@@ -54,7 +54,12 @@ const markRows = computed(() => [
   ...links.value.flatMap(({ name, centre, plate }) =>
     plate ? { name, marks: plate.marks, x: centre.x - plate.textPx / 2, y: centre.y } : [],
   ),
-  ...boxes.value.map(({ name, x, y, width }) => ({ name, marks: entriesAt(name, props.findings?.marks), x: x + width / 2, y: y - 3 })),
+  ...boxes.value.map(({ name, x, y, width }) => ({
+    name,
+    marks: entriesAt(name, props.findings?.marks),
+    x: x + width / 2,
+    y: y - 3,
+  })),
 ])
 
 const stateOf = (name: string) => ({
@@ -65,37 +70,48 @@ const stateOf = (name: string) => ({
 
 <template>
   <MapFrame :places="places" @space="size = $event">
-        <g
-          v-for="{ name, path, arrow, plate } in links"
-          :key="name"
-          :class="['wire', stateOf(name), plate?.marks[0] && `marked tone-${plate.marks[0].tone}`]"
-          :data-link="name"
-        >
-          <path class="line" :d="path" />
-          <polygon :points="arrow" />
-          <path v-if="plate" class="hit" :d="path" @click="emit('place', name)" />
-        </g>
-        <template v-for="{ name, centre, plate } in links" :key="name">
-          <g
-            v-if="plate"
-            :class="['plate', stateOf(name), { faint: !plate.isMeasured }]"
-            :transform="`translate(${centre.x + (plate.widthPx - plate.textPx) / 2} ${centre.y})`"
-            v-bind="placeButton(name, grammar.labelled(placeLabel(name), plate.text))"
-          >
-            <title>{{ placeLabel(name) }}</title>
-            <rect :x="-plate.textPx / 2" y="-10" :width="plate.textPx" height="20" rx="10" />
-            <text y="4">{{ plate.text }}</text>
-          </g>
-        </template>
-        <ServiceBox
-          v-for="box in boxes"
-          :key="box.name"
-          :class="{ tried: stateOf(box.name).tried }"
-          :box="box"
-          :title-of="(name) => name"
-          :button="(_, name) => (name === box.name ? placeButton(name) : {})"
-        />
-        <MarkRow v-for="{ name, marks, x, y } in markRows" :key="name" :data-marks="name" :entries="marks" :x="x" :y="y" :label="placeLabel(name)" :selected="findings?.selected ?? null" @entry="emit('entry', $event)" @more="emit('place', name)" />
+    <g
+      v-for="{ name, path, arrow, plate } in links"
+      :key="name"
+      :class="['wire', stateOf(name), plate?.marks[0] && `marked tone-${plate.marks[0].tone}`]"
+      :data-link="name"
+    >
+      <path class="line" :d="path" />
+      <polygon :points="arrow" />
+      <path v-if="plate" class="hit" :d="path" @click="emit('place', name)" />
+    </g>
+    <template v-for="{ name, centre, plate } in links" :key="name">
+      <g
+        v-if="plate"
+        :class="['plate', stateOf(name), { faint: !plate.isMeasured }]"
+        :transform="`translate(${centre.x + (plate.widthPx - plate.textPx) / 2} ${centre.y})`"
+        v-bind="placeButton(name, grammar.labelled(placeLabel(name), plate.text))"
+      >
+        <title>{{ placeLabel(name) }}</title>
+        <rect :x="-plate.textPx / 2" y="-10" :width="plate.textPx" height="20" rx="10" />
+        <text y="4">{{ plate.text }}</text>
+      </g>
+    </template>
+    <ServiceBox
+      v-for="box in boxes"
+      :key="box.name"
+      :class="{ tried: stateOf(box.name).tried }"
+      :box="box"
+      :title-of="(name) => name"
+      :button="(_, name) => (name === box.name ? placeButton(name) : {})"
+    />
+    <MarkRow
+      v-for="{ name, marks, x, y } in markRows"
+      :key="name"
+      :data-marks="name"
+      :entries="marks"
+      :x="x"
+      :y="y"
+      :label="placeLabel(name)"
+      :selected="findings?.selected ?? null"
+      @entry="emit('entry', $event)"
+      @more="emit('place', name)"
+    />
   </MapFrame>
 </template>
 

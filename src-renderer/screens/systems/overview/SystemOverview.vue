@@ -24,7 +24,12 @@ import QuestionDetails from './QuestionDetails.vue'
 import ServiceDetails from './ServiceDetails.vue'
 import WeaknessDetails from './WeaknessDetails.vue'
 
-const props = defineProps<{ nodes: readonly string[]; use: UseSystem; isOutdated?: boolean; showService?: (name: string) => void }>()
+const props = defineProps<{
+  nodes: readonly string[]
+  use: UseSystem
+  isOutdated?: boolean
+  showService?: (name: string) => void
+}>()
 
 provide(LINKS, { run: (id) => void result.open(id) })
 
@@ -38,7 +43,10 @@ const graph = computed(() => graphOfDescription(systemPage.description))
 const marks = computed(() =>
   overview.entries
     .filter(isPending)
-    .map((entry) => ({ entry, place: graph.value ? placeOnMap(entry, graph.value)! : placeOnRing(entry, props.nodes) })),
+    .map((entry) => ({
+      entry,
+      place: graph.value ? placeOnMap(entry, graph.value)! : placeOnRing(entry, props.nodes),
+    })),
 )
 const entry = computed(() =>
   overview.selected !== 'checkup' && 'entry' in overview.selected ? overview.selected.entry : null,
