@@ -24,7 +24,8 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
  * @property {Program} program
  * @property {string[]} projects the first one names its folder in test-results/
  * @property {boolean} mayRepeat
- * @property {boolean} [isLight] its tests run one at a time and mostly wait, so it leaves room for another such stage
+ * @property {number} [lane] for a stage whose tests run one at a time and mostly wait. The lanes run side by side, after
+ *   the other stages. An engine serves one stage at a time, so all beside it have the same lane
  * @property {string[]} [args] further options of the program
  * @property {string} [besideEngine] it runs beside a container engine; the pattern of its files
  *
@@ -42,8 +43,6 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
 
 /** More failures than this have a common cause, so that repeating them is no use. */
 const repeatedMax = 20
-/** Light stages run side by side, one in each of these lanes. */
-const LANES = [0, 1]
 /** Ends a program that hangs. */
 const programMsMax = 55 * 60_000
 const withEngine = [process.execPath, inRoot('test/container-engine/with-engine.mjs')]
@@ -74,7 +73,7 @@ const playwright = {
 }
 
 /**
- * Returns the stages of a level, or of all levels. The longest of the light ones come first.
+ * Returns the stages of a level, or of all levels.
  * @param {string} [level] unit, integration, containers or e2e
  * @returns {Stage[]}
  */
@@ -83,22 +82,22 @@ export function stagesOf(level) {
     { level: 'unit', program: vitest, projects: level ? ['unit'] : ['checks', 'unit'], mayRepeat: false },
     { level: 'e2e', program: playwright, projects: ['e2e'], mayRepeat: true },
     { level: 'integration', program: vitest, projects: ['integration'], mayRepeat: true },
-    { level: 'integration', program: vitest, projects: ['integration-alone'], mayRepeat: true, isLight: true },
+    { level: 'integration', program: vitest, projects: ['integration-alone'], mayRepeat: true, lane: 0 },
     {
       level: 'containers',
       program: vitest,
       projects: ['containers', 'containers-alone'],
       mayRepeat: true,
-      isLight: true,
+      lane: 1,
       besideEngine: 'test/containers/**/*.test.ts',
     },
-    { level: 'e2e', program: playwright, projects: ['e2e-alone'], mayRepeat: true, isLight: true },
+    { level: 'e2e', program: playwright, projects: ['e2e-alone'], mayRepeat: true, lane: 0 },
     {
       level: 'e2e',
       program: playwright,
       projects: ['e2e-containers'],
       mayRepeat: true,
-      isLight: true,
+      lane: 1,
       besideEngine: 'test/e2e/**/*.containers.spec.ts',
     },
   ].filter((stage) => level === undefined || stage.level === level)
@@ -131,22 +130,21 @@ export async function runStages(stages, options) {
   const orFailure = (name, results) => (results.length > 0 ? results : [{ name, state: 'failed', why: 'no test ran' }])
   /** @type {Map<Stage, Result[]>} */
   const firstResults = new Map()
-  /** @param {Iterable<Stage>} waiting @param {number} lane */
-  async function runInTurn(waiting, lane) {
+  /** @param {Stage[]} waiting */
+  async function runInTurn(waiting) {
     for (const stage of waiting) {
       await options.before?.(stage)
       const files = stage.besideEngine === undefined ? null : chosenFiles(stage.besideEngine, options)
       if (options.stop?.aborted || files?.length === 0) continue
       const beganMs = Date.now()
       const unavailable = files && (await withoutEngine(files, options))
-      firstResults.set(stage, unavailable ?? (await runOnce(stage, stage.args ?? [], lane, options)))
+      firstResults.set(stage, unavailable ?? (await runOnce(stage, stage.args ?? [], options)))
       options.after?.(stage, beganMs)
     }
   }
-  const { heavy = [], light = [] } = Object.groupBy(stages, ({ isLight }) => (isLight ? 'light' : 'heavy'))
-  await runInTurn(heavy, 0)
-  const waiting = light.values()
-  await Promise.all(LANES.map((lane) => runInTurn(waiting, lane)))
+  const { none = [], ...lanes } = Object.groupBy(stages, ({ lane }) => lane ?? 'none')
+  await runInTurn(none)
+  await Promise.all(Object.values(lanes).map(runInTurn))
 
   const all = []
   for (const [stage, first] of firstResults) {
@@ -184,18 +182,17 @@ async function withRepeats(stage, first, options) {
   const failures = first.filter(isRepeatable).length
   if (!stage.mayRepeat || failures === 0 || failures > repeatedMax || options.stop?.aborted) return first
   options.log(`repeating ${failures} failed ${failures === 1 ? 'test' : 'tests'} alone`)
-  return afterRepeat(first, await runOnce(stage, stage.program.repeatAlone, 0, options))
+  return afterRepeat(first, await runOnce(stage, stage.program.repeatAlone, options))
 }
 
 /**
  * Runs the program of a stage. If no result explains why it failed, that is a failure of its own.
  * @param {Stage} stage
  * @param {string[]} args
- * @param {number} lane
  * @param {Options} options
  * @returns {Promise<Result[]>}
  */
-async function runOnce({ program, projects, besideEngine }, args, lane, options) {
+async function runOnce({ program, projects, besideEngine, lane = 0 }, args, options) {
   const { checkout, env, paths, show, needsDisplay, stop } = options
   const folder = path.join(checkout, 'test-results', projects[0])
   const report = reportIn(folder)
