@@ -61,13 +61,15 @@ function suspectsOf(faults: readonly TruthRow[], context: Context): TruthRow[] {
 }
 
 /**
- * Returns the faults that began when data was last seen. Otherwise an action of that time has lost it, or else a fault
- * that acted then or later.
+ * Returns the faults that began when data was last seen. Otherwise an action of that time has lost it, or else the
+ * faults that acted then, or else the next one.
  */
 function causesOfLoss(keptMs: number, faults: readonly TruthRow[], context: Context): TruthRow[] {
   const begun = faults.filter(({ fromMs }) => Math.abs(fromMs - keptMs) <= LOSS_WITHIN_MS)
   if (begun.length > 0 || isNearAction(keptMs, context)) return begun
-  return faults.filter(({ toMs }) => toMs >= keptMs)
+  const possible = faults.filter(({ toMs }) => toMs >= keptMs)
+  const untilMs = Math.max(keptMs, Math.min(...possible.map(({ fromMs }) => fromMs)))
+  return possible.filter(({ fromMs }) => fromMs <= untilMs)
 }
 
 /**

@@ -221,6 +221,10 @@ describe('stored data that is lost without a failed request', () => {
     expect(debrief).toMatch(/what you did affected users.*9,000 requests/s)
   })
 
+  it('is not blamed on a later fault if another one acted then', () => {
+    expect(play({ faults: [REPLICA, WIPED], lostAtMs: 40_000, story, events }).felt).toEqual([REPLICA.id])
+  })
+
   it('is not blamed on a fault that had ended, but is still reported', () => {
     const { felt, debrief } = play({ faults: [{ ...REPLICA, toMs: 30_000 }], lostAtMs: 90_000 })
     expect(felt).toEqual([])
