@@ -2,6 +2,7 @@
 import type { Plan } from '@shared/plan/plan'
 import type { Violation } from '@shared/run/figures/data-checks'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
+import type { NamedFault } from '@shared/result/words/fault-name'
 import type { RegisterRecord } from '@shared/run/records/operation'
 import type { FaultResult } from '@shared/run/report'
 import type { CheckOptions } from '../../../src-shared/linearizability/check'
@@ -10,7 +11,7 @@ import type { TimedRun } from '../timed-run'
 export interface History {
   plan: Plan
   run: TimedRun
-  faults: readonly Pick<FaultResult, 'id' | 'requested_ms' | 'undone_ms'>[]
+  faults: readonly (NamedFault & Pick<FaultResult, 'requested_ms' | 'undone_ms'>)[]
   /**
    * No operation is missing up to this time, in ns since load start; Infinity = none is missing at all. If the
    * generator or the engine died, the operations in flight were not recorded, and a value that one of them wrote seems

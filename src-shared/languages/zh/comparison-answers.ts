@@ -5,8 +5,6 @@ import { listed } from './grammar'
 
 const situations: Record<Situation, string> = { dead: '依赖彻底无响应', slow: '依赖变慢但仍有响应' }
 
-const theFaults = (ids: string[]): string => `故障${listed(ids.map((id) => `“${id}”`))}`
-
 /** Puts a space between Chinese characters and Latin letters or digits. */
 const spaced = (text: string): string =>
   text.replaceAll(/(?<=\p{sc=Han})(?=[A-Za-z\d])|(?<=[A-Za-z\d%])(?=\p{sc=Han})/gu, ' ')
@@ -83,7 +81,9 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
     addMissing: (name) =>
       `先补测所缺的情形：加上 --add-missing 再对比一次，或在窗口中点“补上所缺的情形”。如果 ${name} 仍然胜出，就采用它。`,
     aim: (name, faults) =>
-      `加大${theFaults(faults)}的强度，或改为注入到使用这个超时的调用上，再对比一次。如果 ${name} 仍然胜出，就采用它。`,
+      spaced(
+        `加大${listed(faults)}的强度，或改为注入到使用这个超时的调用上，再对比一次。如果 ${name} 仍然胜出，就采用它。`,
+      ),
     inEnvironment: (service) => `在 ${service} 的环境变量中设置：`,
     inPlan: '在计划中这样写：',
     onCommandLine: '在命令行加上：',

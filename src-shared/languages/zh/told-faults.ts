@@ -1,6 +1,6 @@
 /** Each fault as a sentence about the past, for the opening of a result. */
 import type * as en from '../en/told-faults'
-import { listed, spaced } from './grammar'
+import { leading, listed, spaced } from './grammar'
 import { duration } from './numbers'
 
 const lasting = (ms: number | null): string => (ms === null ? '' : `，持续 ${duration(ms)}`)
@@ -27,8 +27,8 @@ export const toldFaults: typeof en.toldFaults = {
 
   names: {
     alone: (noun) => noun,
-    of: (noun, nodes) => `${nodes} 的${spaced(noun)}`,
-    on: (noun, places) => `${places} 上的${spaced(noun)}`,
+    of: (noun, nodes) => `${leading(nodes)}的${spaced(noun)}`,
+    on: (noun, places) => `${leading(places)}上的${spaced(noun)}`,
     at: (name, ms) => `${duration(ms)} 时${spaced(name)}`,
     byId: (id) => `故障“${id}”`,
   },

@@ -121,7 +121,8 @@ function summaryOf(story: Story, faults: number, model: ReportModel): RichText {
 function told(story: Story, all: readonly Story[], model: ReportModel): Block[] {
   const { fault, facts, bad, earlier, lines } = story
   const { result } = facts
-  const name = facts.size ? grammar.noted(nameOf(fault, model), facts.size) : nameOf(fault, model)
+  const alone = translated(faultInWords(fault, [result])) // its time follows, and tells it from its like
+  const name = facts.size ? grammar.noted(alone, facts.size) : alone
   const others = overlapping(story, all)
   const [commonest] = largestFirst(bad ?? [], ({ reason }) => reason)
   const evidence = [

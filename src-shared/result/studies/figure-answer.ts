@@ -118,12 +118,15 @@ function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[
   }
 }
 
-function adviceFor({ name, settings }: MeasuredVariant, { missing, unfelt = [] }: FigureResult): string {
+function adviceFor(
+  { name, settings }: MeasuredVariant,
+  { missing, unfelt = [], faults: planned }: FigureResult,
+): string {
   if (missing.length > 0) return next.addMissing(name)
   if (unfelt.length > 0)
     return next.aim(
       name,
-      unfelt.flatMap(({ faults }) => faults),
+      unfelt.flatMap(({ faults }) => faults.map((id) => plannedInWords(id, planned))),
     )
   return Object.keys(settings).length === 0 ? next.keep(name) : next.use(name)
 }

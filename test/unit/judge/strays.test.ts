@@ -90,7 +90,9 @@ it('stray failures don’t raise the lower bound of a recovery that was observed
 it('the result names them beside the recovery time', () => {
   const { model } = judged(during(20_040, 30))
   expect(keyFigures(model.report)[2]).toMatchObject({ value: 220, note: expect.stringContaining('3 stray failures') })
-  expect(JSON.stringify(faults(model))).toContain('The crash of n1: 3 stray failures after the service was back, 3.03 s to 3.05 s')
+  expect(JSON.stringify(faults(model))).toContain(
+    'The crash of n1: 3 stray failures after the service was back, 3.03 s to 3.05 s',
+  )
 })
 
 it('the second implementation finds the same recovery and strays after any bursts of failures', () => {

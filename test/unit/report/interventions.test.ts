@@ -37,7 +37,11 @@ it('a drill does not name the drop of a trainee’s action among those of its fa
 
 it('a weakness names the closings that its real fault would not have caused', () => {
   const closed = (reason: string) => ({ link: 'web->db', reason, connections: 2 })
-  const report = { closed_connections: [closed('fault'), closed('not-refused')], closing_drops: ['cut'], faults: [{ id: 'cut' }] }
+  const report = {
+    closed_connections: [closed('fault'), closed('not-refused')],
+    closing_drops: ['cut'],
+    faults: [{ id: 'cut' }],
+  }
   const said = (fault: string) => closedByLab({ experiment: { entries: [{ keys: { fault } }] }, report }).map(String)
   expect(said('partition')).toEqual([
     expect.stringContaining('instead of ECONNREFUSED'),
@@ -71,5 +75,7 @@ it('it says that the lab has failed over for a container, if a fault leaves some
   expect(failovers('crash', ['db'])).toEqual({})
   expect(failovers('crash', ['payments1'], planOfShop)).toEqual({})
   const model = changed(({ report }) => void Object.assign(report, said))
-  expect(terminalSummary(model, 400)).toMatch(/During the fault “f”, .* on web→payments .* doesn’t show that the callers fail over/)
+  expect(terminalSummary(model, 400)).toMatch(
+    /During the fault “f”, .* on web→payments .* doesn’t show that the callers fail over/,
+  )
 })

@@ -157,7 +157,12 @@ describe('recovery', () => {
   it('is a lower limit where requests succeeded again, but not for long enough until the next fault', () => {
     const soon = { ...one, id: 'soon', restored_ms: null, censored_at_ms: 4_000, restored_not_before_ms: 1_208 }
     expect(
-      of({ ...one, restored_ms: 1_100 }, soon, { ...soon, id: 'later', targets: ['n4'], restored_not_before_ms: 1_900 }),
+      of({ ...one, restored_ms: 1_100 }, soon, {
+        ...soon,
+        id: 'later',
+        targets: ['n4'],
+        restored_not_before_ms: 1_900,
+      }),
     ).toMatchObject({ value: '≥ 900 ms', note: 'after the crash of n4, observed for 3 s' })
     expect(of({ ...one, restored_ms: 6_000 }, soon)).toMatchObject({ value: '5 s' })
     expect(of(soon, { ...soon, restored_not_before_ms: 4_000 })).toMatchObject({ value: 'not restored' })

@@ -46,7 +46,9 @@ const faults = computed(() =>
       <h2>{{ placeLabel(link) }}</h2>
       <p v-if="measured" class="flexible gap-3 soft small">
         {{ say.measured(localTime(measured.started)) }}
-        <button type="button" class="link" @click="result.open(measured.run)">{{ t.overview.weakness.openRun }}</button>
+        <button type="button" class="link one-line" @click="result.open(measured.run)">
+          {{ t.overview.weakness.openRun }}
+        </button>
       </p>
     </div>
     <div class="flexible gap-2 rigid">
