@@ -23,6 +23,12 @@ function made(entry: unknown, path: readonly string[]): unknown {
   if (typeof entry === 'string') return new Message(path.join('.'), [], entry)
   if (typeof entry === 'function')
     return (...values: unknown[]) => new Message(path.join('.'), values, entry(...inEnglish(values)) as string)
-  const parts = Object.entries(entry as object).map(([name, part]) => [name, made(part, [...path, name])])
-  return Array.isArray(entry) ? parts.map(([, part]) => part) : Object.fromEntries(parts)
+  if (Array.isArray(entry)) return entry.map((part, index) => made(part, [...path, `${index}`]))
+  // Each part is made at its first use. Every process of a lab loads the catalogue, and most need little of it.
+  const parts = {}
+  for (const [name, part] of Object.entries(entry as object)) {
+    let messages: unknown
+    Object.defineProperty(parts, name, { enumerable: true, get: () => (messages ??= made(part, [...path, name])) })
+  }
+  return parts
 }

@@ -4,8 +4,6 @@ import type { FaultFamily } from '../../vocabulary/runs'
 import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
-const AGO = new Intl.RelativeTimeFormat('en')
-
 export const debriefs = {
   title: 'Debrief',
   /** title of the run */
@@ -117,7 +115,7 @@ export const debriefs = {
     changes: 'Recent changes',
     noChanges: 'Nothing has been changed recently.',
     settings: 'Settings',
-    ago: (amount: number, unit: Intl.RelativeTimeFormatUnit) => AGO.format(-amount, unit),
+    ago: (amount: number, unit: Intl.RelativeTimeFormatUnit) => new Intl.RelativeTimeFormat('en').format(-amount, unit),
   },
   looks: {
     graphs: 'the graphs',

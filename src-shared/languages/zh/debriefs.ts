@@ -2,8 +2,6 @@
 import type * as en from '../en/debriefs'
 import { duration } from './numbers'
 
-const AGO = new Intl.RelativeTimeFormat('zh')
-
 export const debriefs: typeof en.debriefs = {
   title: '复盘',
   named: (service) => `演练：${service}`,
@@ -103,7 +101,7 @@ export const debriefs: typeof en.debriefs = {
     changes: '近期变更',
     noChanges: '近期没有变更。',
     settings: '设置',
-    ago: (amount, unit) => AGO.format(-amount, unit),
+    ago: (amount, unit) => new Intl.RelativeTimeFormat('zh').format(-amount, unit),
   },
   looks: {
     graphs: '监控图',
