@@ -35,7 +35,7 @@ afterAll(() => sandbox.close())
 async function startedUntil(trials: number): Promise<{ going: RunningCommand; ports: number[] }> {
   const going = sandbox.start(words)
   const done = (): number =>
-    Math.max(0, ...[...going.stderr().matchAll(/(\d+)\/15 trials/g)].map(([, count]) => Number(count)))
+    Math.max(0, ...[...going.stderr().matchAll(/Trial (\d+) of 15/g)].map(([, running]) => Number(running) - 1))
   await until(`${trials} trials are done`, () => done() >= trials || going.child.exitCode !== null, 150_000)
   if (going.child.exitCode !== null) throw new Error(`it ended with ${going.child.exitCode}: ${going.stderr()}`)
   return { going, ports: await sandbox.ports() }

@@ -40,6 +40,7 @@ const readersFiles = {
   'docker-compose.yml': COMPOSE,
   'compose.yaml': COMPOSE,
   Procfile: 'web: node web.js\n',
+  'package.json': JSON.stringify({ name: 'web', scripts: { start: 'node web.js' } }),
   'visit.har': JSON.stringify({ log: { version: '1.2', entries: [visit] } }),
   'requests.txt': 'curl localhost:8080/orders\n',
   'shop.yaml': /```yaml\n(.*?)```/s.exec(readFileSync('resources/handbook/reference/services.md', 'utf8'))![1]!,

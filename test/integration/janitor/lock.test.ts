@@ -155,6 +155,7 @@ describe('measuring', () => {
       measuring?.release()
       return measuring !== null
     })
+    acquireMeasuring({ folder: dir })!.release() // it may have died just after the last look for files of the dead
     expect(readdirSync(dir)).not.toContain('killed.measuring')
   })
 
