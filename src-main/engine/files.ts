@@ -149,7 +149,7 @@ function boot(): void {
       found: systems.projectOf(id, text),
       survey: systems.surveyOf(id, text),
     }),
-    'own-system:save': ({ id, text, version }) => systems.save(id, text, version),
+    'own-system:save': ({ id, text, version, keepsTrust }) => systems.save(id, text, version, keepsTrust),
     'own-system:forget': ({ id }) => systems.forget(id),
     'own-system:copy': ({ example }) => systems.fromExample(example),
     'own-system:open': ({ from, path }) =>

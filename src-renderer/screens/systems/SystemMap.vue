@@ -1,6 +1,7 @@
 <!-- The services and links of a system, or the nodes of a cluster. The slot replaces its title. -->
 <script setup lang="ts">
 import { computed } from 'vue'
+import { texts } from '@shared/languages'
 import { grammar } from '@shared/languages'
 import { placeNodes } from '@shared/result/maps/ring-geometry'
 import type { Description } from '@shared/descriptions/description'
@@ -55,7 +56,7 @@ const markRows = computed(() => [
       @place="emit('place', $event)"
     />
     <div v-else-if="nodes.length > 0" class="flexible gap-4 grow">
-      <svg class="grow" :viewBox="`0 0 ${RING.width} ${RING.height}`" role="group">
+      <svg class="grow" :viewBox="`0 0 ${RING.width} ${RING.height}`" role="group" :aria-label="texts.liveServices.map">
         <template v-for="(one, i) in ring" :key="one.id">
           <line v-for="{ id, x, y } in ring.slice(i + 1)" :key="id" :x1="one.x" :y1="one.y" :x2="x" :y2="y" />
         </template>
