@@ -80,7 +80,11 @@ export function readToday(store: Store, { checkup, subject }: Checkup): SystemTo
     const isAnswer = end === 'COMPLETED' && result !== null && 'link' in result && result.valid
     return isAnswer && isDeepStrictEqual(configurationIn(planText), own) ? result : []
   })
-  const comparisons = [...Map.groupBy(compared, ({ link }) => link).values()].map(([newest]) => newest!)
+  // Advice from before the last measurement of a timeout may have been followed since.
+  const current = compared.filter(
+    ({ link, started }) => !links.some((one) => one.link === link && one.started > started),
+  )
+  const comparisons = [...Map.groupBy(current, ({ link }) => link).values()].map(([newest]) => newest!)
   return { weaknesses, links, comparisons }
 }
 

@@ -84,19 +84,27 @@ function weaknessTable(entries: readonly Known[]): Block[] {
 }
 
 /** It is never green: only a whole check-up shows that a fix has broken nothing else. */
-function verdictOfToday(entries: readonly Known[], { end, left_out }: Checkup): VerdictBlock {
+function verdictOfToday(entries: readonly Known[], checkup: Checkup): VerdictBlock {
   const open = entries.filter(({ state }) => state === 'open')
   const tone = (['bad', 'weak'] as const).find((one) => open.some((entry) => entry.tone === one)) ?? 'open'
+  const { end, left_out, answer, blind_spots } = checkup
   const isPartial = end !== 'COMPLETED' || left_out !== undefined
+  const isUndecided = answer === 'open' || blind_spots !== undefined || (answer === 'failed' && !hasConfirmed(checkup))
   return verdictBlock(
     tone,
     say.headline(open.length),
-    grammar.sentences([say.sources, ...(isPartial ? [say.partial] : [])]),
+    grammar.sentences([say.sources, ...(isPartial ? [say.partial] : []), ...(isUndecided ? [say.undecided] : [])]),
   )
 }
 
+const hasConfirmed = ({ weaknesses = [] }: Checkup): boolean => weaknesses.some(({ confirmed }) => confirmed)
+
 function timeoutTables({ links, comparisons }: SystemToday): Block[] {
-  const measured = links.map((one): Cell[] => [one.link, translated(linkText(one)), timeOf(one)])
+  const measured = links.map((one): Cell[] => [
+    one.link,
+    translated(linkText(one)),
+    timeOf({ started: one.timeoutMeasured }),
+  ])
   const compared = comparisons.map((one): Cell[] => [one.link, adviceOf(one), timeOf(one)])
   return present<Block>([
     measured.length > 0 && table('timeouts-today', Object.values(say.measured), measured),

@@ -26,6 +26,8 @@ export interface MeasuredLink extends Pick<LinkTimeouts, 'link' | 'timeout_ms' |
   /** the newest run that has measured it */
   run: string
   started: string
+  /** when the run began that has measured `timeout_ms`. It is an earlier one if the newest has left that call out */
+  timeoutMeasured: string
 }
 
 export interface AskedQuestion {
@@ -47,10 +49,14 @@ export function measuredLinks(runs: readonly Measurement[]): MeasuredLink[] {
     (timeouts?.links ?? []).map((figures) => ({ run, started, timeouts: timeouts!, figures })),
   )
   return [...Map.groupBy(all, ({ figures }) => figures.link)].map(([link, own]) => {
-    const calls = own.flatMap(({ figures }, at) =>
-      figures.calls.filter((call) => !own.slice(0, at).some((newer) => supersedes(newer.timeouts, call))),
-    )
-    return { link, run: own[0]!.run, started: own[0]!.started, ...longestTimeout(calls), calls }
+    const sources = own.map(({ figures, started }, at) => ({
+      started,
+      calls: figures.calls.filter((call) => !own.slice(0, at).some((newer) => supersedes(newer.timeouts, call))),
+    }))
+    const calls = sources.flatMap((one) => one.calls)
+    const longest = longestTimeout(calls)
+    const source = sources.find((one) => longestTimeout(one.calls).timeout_ms === longest.timeout_ms)!
+    return { link, run: own[0]!.run, started: own[0]!.started, timeoutMeasured: source.started, ...longest, calls }
   })
 }
 

@@ -87,7 +87,7 @@ export const comparisonAnswers = {
     addMissing: (name: string) =>
       `Test what is missing: compare again with --add-missing, or with “Add what is missing” in the window. If ${name} still wins, use it.`,
     aim: (name: string, faults: string[]) =>
-      `Strengthen ${listed(faults)}, or inject it into the call that has this timeout, and compare again. If ${name} still wins, use it.`,
+      `Strengthen ${listed(faults)}, or aim at the call that has this timeout, and compare again. If ${name} still wins, use it.`,
     inEnvironment: (service: string) => `In the environment of ${service}, set:`,
     inPlan: 'In a plan, write:',
     onCommandLine: 'On the command line, add:',

@@ -67,6 +67,7 @@ export const recheck = {
     headline: (open: number) => (open === 0 ? 'NO OPEN WEAKNESS' : plural(open, 'OPEN WEAKNESS', 'OPEN WEAKNESSES')),
     sources: 'Each row has the latest result and its time. The last check-up follows below, as it was measured.',
     partial: 'That check-up did not run all its experiments.',
+    undecided: 'Its result has open points that this list doesn’t show.',
     columns: { state: 'State', weakness: 'Weakness', checked: 'Last checked', evidence: 'Evidence' },
     measured: { link: 'Link', timeout: 'Timeout', time: 'Last measured' },
     compared: { link: 'Link', advice: 'Recommendation', time: 'Compared' },

@@ -59,6 +59,7 @@ export const recheck: typeof en.recheck = {
     headline: (open) => (open === 0 ? '没有未解决的弱点' : `${open} 个未解决的弱点`),
     sources: '每一行都是最新的结果及其时间。最近一次体检的原始结果附在后面。',
     partial: '那次体检没有运行全部实验。',
+    undecided: '它的结果中还有此列表未显示的待定事项。',
     columns: { state: '状态', weakness: '弱点', checked: '最近检查', evidence: '证据' },
     measured: { link: '链路', timeout: '超时', time: '最近测量' },
     compared: { link: '链路', advice: '建议', time: '比较时间' },

@@ -27,6 +27,7 @@ describe('the figures of a link', () => {
     made = calls,
   ) => ({
     run: id,
+    started: id,
     timeouts: {
       links: [{ link: 'web->api', protocol: 'http', calls }],
       requests: requests.map((name) => ({ name, calls: made.filter(({ request }) => request === name) })),
@@ -47,6 +48,13 @@ describe('the figures of a link', () => {
   ])('%s', (_, runs, ms) => {
     expect(measuredLinks(runs)).toMatchObject([{ link: 'web->api', run: 'again', timeout_ms: ms }])
   })
+
+  it.each([
+    [500, 'whole'],
+    [3_000, 'again'],
+  ])('have the time of the run that measured the longest timeout: %d ms', (ms, timeoutMeasured) =>
+    expect(measuredLinks([run('again', [call('a', ms)]), whole])).toMatchObject([{ timeoutMeasured }]),
+  )
 })
 
 it('a question stays until a whole search of its request no longer asks it', () => {

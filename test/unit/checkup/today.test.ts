@@ -20,10 +20,10 @@ const todayWith = (news: Partial<SystemToday>): SystemToday => ({
   comparisons: [],
   ...news,
 })
-const reportOf = async (today?: SystemToday, format: RepeatFormat = 'md'): Promise<string> =>
+const reportOf = async (today?: SystemToday, format: RepeatFormat = 'md', reported = checkup): Promise<string> =>
   String(
     await renderCheckup(
-      checkup,
+      reported,
       format,
       () => Promise.reject(new Error('no PDF')),
       () => Promise.resolve(model),
@@ -58,8 +58,15 @@ it('counts no weakness as open that was accepted since', async () => {
   expect(await reportOf(todayWith({ weaknesses }))).toMatch(/NO OPEN WEAKNESS.*Accepted: ticket 12/s)
 })
 
+it('says so if the check-up has left something open that is no weakness', async () => {
+  const today = todayWith({ weaknesses: listOf(checkup, { ...checkup, ...LATER }) })
+  const decided = { ...checkup, blind_spots: undefined }
+  expect(await reportOf(today, 'md', decided)).not.toContain('open points')
+  expect(await reportOf(today, 'md', { ...decided, answer: 'open' })).toMatch(/open points.*Last check-up/s)
+})
+
 it('tells the measured timeout of a link from the recommended one', async () => {
-  const links = [{ link: 'web->db', run: 'again', started: LATER.started, timeout_ms: 800, calls: [] }]
+  const links = [{ link: 'web->db', run: 'again', timeoutMeasured: LATER.started, timeout_ms: 800, calls: [] }]
   const comparison = {
     ...{ link: 'web->db', started: '2099-05-06T00:00:00.000Z', setting: { name: 'DB_MS' } },
     configurations: [{ name: '300ms', value_ms: 300 }],
