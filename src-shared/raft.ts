@@ -11,7 +11,9 @@
  *   never above `ceilingMs`.
  */
 export type TimerSettings =
-  { kind: 'fixed' } | { kind: 'backoff'; maxProbeMs: number } | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
+  | { kind: 'fixed' }
+  | { kind: 'backoff'; maxProbeMs: number }
+  | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
 
 export interface SnapshotSettings {
   /** Entries applied since the last snapshot after which a new one is taken; null = their number does not matter. */

@@ -219,7 +219,9 @@ export interface PeerPing {
  * - `declined`: the cluster understood the request and does not carry it out.
  */
 export type OperatorAnswer =
-  { kind: 'done' } | { kind: 'busy' | 'declined'; why: Text } | { kind: 'not-leader'; why: Text; leader: string | null }
+  | { kind: 'done' }
+  | { kind: 'busy' | 'declined'; why: Text }
+  | { kind: 'not-leader'; why: Text; leader: string | null }
 
 /** Creates the system for a cluster. The context is complete when `open` is called. */
 export type SystemFactory = (cluster: ClusterContext) => System

@@ -6,7 +6,11 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 
 export type StoreFailureCode =
-  'database-newer' | 'database-corrupt' | 'database-unusable' | 'database-busy' | 'database-full'
+  | 'database-newer'
+  | 'database-corrupt'
+  | 'database-unusable'
+  | 'database-busy'
+  | 'database-full'
 
 export class StoreFailure extends Error {
   constructor(

@@ -11,9 +11,7 @@ defineProps<{ title: string; text?: string; icon?: string }>()
       </svg>
       {{ title }}
     </h2>
-    <slot name="text"
-      ><p class="soft prose">{{ text }}</p></slot
-    >
+    <slot name="text"><p class="soft prose">{{ text }}</p></slot>
     <div class="buttons flexible wrap gap-2"><slot /></div>
   </section>
 </template>

@@ -28,9 +28,7 @@ const heads = computed(() => {
       <div v-for="{ kind, item } in heads" :key="kind" class="line" :class="kind">
         <span v-if="kind !== 'same'" role="img" :aria-label="say.marks[kind]">{{ signs[kind] }}</span>
         <span class="text">
-          <code
-            ><b>{{ item.name }}:</b> {{ item.text }}</code
-          >
+          <code><b>{{ item.name }}:</b> {{ item.text }}</code>
           <span v-if="item.note" class="soft"> ({{ translated(item.note) }})</span>
         </span>
       </div>

@@ -11,9 +11,7 @@ defineProps<{ part: Disclosure[number] }>()
   <section>
     <h2>{{ t.systems.trust.sections[part.section] }}</h2>
     <div v-for="(item, index) in part.items" :key="index" class="item">
-      <code
-        ><b>{{ item.name }}:</b> {{ item.text }}</code
-      >
+      <code><b>{{ item.name }}:</b> {{ item.text }}</code>
       <span v-if="item.note" class="soft"> ({{ translated(item.note) }})</span>
       <pre v-if="item.lines">{{ item.lines.join('\n') }}</pre>
     </div>

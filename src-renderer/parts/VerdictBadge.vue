@@ -10,9 +10,8 @@ const outcome = computed(() => outcomeOf(props.run))
 
 <template>
   <span v-if="outcome" class="badge" :class="`tone-${outcome.tone}`">
-    <span v-if="outcome.sign" aria-hidden="true">{{ outcome.sign }}</span><span class="cut-off">{{
-      outcome.text
-    }}</span>
+    <span v-if="outcome.sign" aria-hidden="true">{{ outcome.sign }}</span
+    ><span class="cut-off">{{ outcome.text }}</span>
   </span>
   <span v-else class="soft">{{ t.runs.notJudged }}</span>
 </template>

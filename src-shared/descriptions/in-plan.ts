@@ -13,7 +13,8 @@ import { fieldOf, type SettingTexts, settingText } from './sections/settings'
 /** Finds a description by its name or path. Null = it can't be looked up here, so what depends on it isn't checked. */
 export type Systems = (reference: string) => FoundSystem | null
 export type FoundSystem =
-  { description: Description; warnings?: Message[] } | { problem: Message; suggestion: string | null }
+  | { description: Description; warnings?: Message[] }
+  | { problem: Message; suggestion: string | null }
 
 /**
  * Finds no description. It is for the plan that a run has stored, which has its nodes, services and requests in its

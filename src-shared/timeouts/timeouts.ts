@@ -140,7 +140,14 @@ export interface Wait {
  * - `canceled`: it stopped only because its own caller had left, so `ms` is null.
  */
 export type WaitEvidence =
-  'closed' | 'ended-stream' | 'answered' | 'went-on' | 'stopped-connecting' | 'exited' | 'still-waiting' | 'canceled'
+  | 'closed'
+  | 'ended-stream'
+  | 'answered'
+  | 'went-on'
+  | 'stopped-connecting'
+  | 'exited'
+  | 'still-waiting'
+  | 'canceled'
 
 /** What a system does when each attempt of a call fails. */
 export interface Reaction {

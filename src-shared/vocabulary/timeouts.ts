@@ -45,7 +45,14 @@ export const UNANSWERED_KINDS: readonly FailureKind[] = ['silence', 'reset']
  * - `slow`: whether the caller takes a good answer that comes after a certain time.
  */
 export type QuestionKind =
-  FailureKind | BadAnswerKind | Exclude<WaitKind, 'answer'> | 'own-timeout' | 'awaited' | 'leave' | 'proof' | 'slow'
+  | FailureKind
+  | BadAnswerKind
+  | Exclude<WaitKind, 'answer'>
+  | 'own-timeout'
+  | 'awaited'
+  | 'leave'
+  | 'proof'
+  | 'slow'
 
 export const isFailure = (kind: QuestionKind): kind is FailureKind => FAILURE_KINDS.some((one) => one === kind)
 

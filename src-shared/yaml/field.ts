@@ -28,7 +28,17 @@ import {
 export type FieldReading<T> = { ok: true; value: T } | { ok: false; message: Message; suggestion: string | null }
 
 type Kind =
-  'duration' | 'size' | 'rate' | 'throughput' | 'percentage' | 'factor' | 'integer' | 'flag' | 'text' | 'choice' | 'map'
+  | 'duration'
+  | 'size'
+  | 'rate'
+  | 'throughput'
+  | 'percentage'
+  | 'factor'
+  | 'integer'
+  | 'flag'
+  | 'text'
+  | 'choice'
+  | 'map'
 
 export interface Field<T, K extends Kind = Kind> {
   kind: K

@@ -26,7 +26,8 @@ export interface RoutedNode extends LinkedNode {
 
 /** engine → router: processes of a node have just started or exited. `ports` names theirs; absent = all of the node */
 export type RouterOrder = { node: string; ports?: string[] } & (
-  { type: 'started'; pids: number[] } | { type: 'exited' }
+  | { type: 'started'; pids: number[] }
+  | { type: 'exited' }
 )
 
 const LEAKS_EVERY_MS = 1_000

@@ -32,7 +32,17 @@ function platformFolder(env: NodeJS.ProcessEnv): string {
 
 /** The built files that run as processes of their own. */
 export type EntryFile =
-  'node' | 'workload' | 'janitor' | 'burner' | 'judge' | 'links' | 'router' | 'relay' | 'bridge' | 'https' | 'canned'
+  | 'node'
+  | 'workload'
+  | 'janitor'
+  | 'burner'
+  | 'judge'
+  | 'links'
+  | 'router'
+  | 'relay'
+  | 'bridge'
+  | 'https'
+  | 'canned'
 
 const here = dirname(fileURLToPath(import.meta.url))
 const built = basename(here) === 'chunks' ? dirname(here) : here // the bundler puts shared code into out/main/chunks

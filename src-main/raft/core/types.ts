@@ -199,7 +199,9 @@ export interface Ready {
  * - `adaptive`: election timeouts follow the measured round trips, between `floorMs` and `ceilingMs`.
  */
 export type Timers =
-  { kind: 'fixed' } | { kind: 'backoff'; maxProbeMs: number } | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
+  | { kind: 'fixed' }
+  | { kind: 'backoff'; maxProbeMs: number }
+  | { kind: 'adaptive'; floorMs: number; ceilingMs: number }
 
 export interface RaftConfig {
   id: NodeId
@@ -305,7 +307,9 @@ export type LeaseResult = { ok: true } | NotLeader | { ok: false; reason: 'no-le
  * timeout.
  */
 export type TransferResult =
-  { ok: true } | NotLeader | { ok: false; reason: 'self' | 'not-a-voter' | 'busy' | 'silent' }
+  | { ok: true }
+  | NotLeader
+  | { ok: false; reason: 'self' | 'not-a-voter' | 'busy' | 'silent' }
 
 /**
  * `asLearner`: the node gets no vote; a voter loses its vote and stays. `atOnce`: the node votes immediately, even if

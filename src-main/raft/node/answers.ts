@@ -21,7 +21,8 @@ export type WriteAnswer =
 export type ReadConsistency = 'linearizable' | 'lease'
 
 export type ReadAnswer =
-  { kind: 'read'; value: Uint8Array | null; index: number; stalenessMs?: number | null } | Refused
+  | { kind: 'read'; value: Uint8Array | null; index: number; stalenessMs?: number | null }
+  | Refused
 
 export type TransferAnswer =
   | { ok: true; durationMs: number }

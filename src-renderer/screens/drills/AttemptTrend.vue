@@ -40,9 +40,7 @@ const summary = computed(() =>
       <strong>{{ t.drills.trend }}</strong> <span class="soft small">{{ t.drills.trendCaption }}</span>
     </figcaption>
     <div class="flexible gap-2">
-      <p class="scale in-column soft small">
-        <span>{{ duration(slowestMs) }}</span><span>0 s</span>
-      </p>
+      <p class="scale in-column soft small"><span>{{ duration(slowestMs) }}</span><span>0 s</span></p>
       <svg :width="SIZE.width" :height="SIZE.height" role="img" :aria-label="summary">
         <path :d="`M0 0.5H${SIZE.width}M0 ${SIZE.height - 0.5}H${SIZE.width}`" />
         <polyline :points="dots.map(({ x, y }) => `${x},${y}`).join(' ')" />

@@ -41,9 +41,7 @@ async function set(name: string): Promise<void> {
     </thead>
     <tbody>
       <tr v-for="{ id, when, place, who, what, settings } in changes" :key="id" :data-change="id">
-        <td class="one-line">
-          <span class="mono soft">{{ id }}</span> {{ when }}
-        </td>
+        <td class="one-line"><span class="mono soft">{{ id }}</span> {{ when }}</td>
         <th scope="row">{{ place }}</th>
         <td class="what selectable">
           {{ what }} <span class="soft">{{ who }}</span>

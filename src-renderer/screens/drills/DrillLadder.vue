@@ -73,9 +73,7 @@ const endedEarly = computed(() =>
       class="in-column gap-2"
       :data-course="name"
     >
-      <h2>
-        {{ t.drills.courses[name] }} <span class="soft small">{{ t.drills.played(played, all.length) }}</span>
-      </h2>
+      <h2>{{ t.drills.courses[name] }} <span class="soft small">{{ t.drills.played(played, all.length) }}</span></h2>
       <div class="ladder">
         <PanelBox
           v-for="[level, own] in levelsOf(all)"
@@ -83,9 +81,7 @@ const endedEarly = computed(() =>
           :title="t.drills.levels[level]"
           :data-level="level"
         >
-          <template #aside
-            ><span class="soft small">{{ t.drills.level(level) }}</span></template
-          >
+          <template #aside><span class="soft small">{{ t.drills.level(level) }}</span></template>
           <DrillCard v-for="drill in own" :key="drill.id" :drill="drill" />
         </PanelBox>
       </div>

@@ -70,9 +70,7 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
       <DeployDialog v-if="live.canInject" />
       <div v-if="ofServices" class="top rigid" :style="{ height: `${mapPanelPx(ofServices)}px` }">
         <PanelBox :title="say.map" :caption="live.canInject ? t.live.servicesHint : ''" fill>
-          <template #aside
-            ><span class="soft">{{ ofServices.system }}</span></template
-          >
+          <template #aside><span class="soft">{{ ofServices.system }}</span></template>
           <ServiceMap v-bind="mapOf(ofServices)" :menu-of="faultMenu" />
         </PanelBox>
         <PanelBox :title="say.requests" :caption="say.recent" fill>
@@ -87,9 +85,7 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
           <LiveLog />
         </div>
         <PanelBox v-else :title="t.live.map" :caption="live.canInject ? t.live.mapHint : ''" fill>
-          <template #aside
-            ><span class="soft">{{ live.frame?.system }}</span></template
-          >
+          <template #aside><span class="soft">{{ live.frame?.system }}</span></template>
           <template v-if="live.frame">
             <ClusterMap v-if="hasMap" :frame="live.frame" :menu-of="faultMenu" />
             <NodeTable :frame="live.frame" :has-links="!hasMap" :menu-of="hasMap ? undefined : faultMenu" />

@@ -75,9 +75,7 @@ const stopText = computed(() => {
     </div>
     <div class="figures">
       <div class="phase">
-        <p class="line">
-          <strong>{{ phase }}</strong><span class="soft title" :title="title">{{ title }}</span>
-        </p>
+        <p class="line"><strong>{{ phase }}</strong><span class="soft title" :title="title">{{ title }}</span></p>
         <p v-if="isGameDay" class="clock" role="timer">{{ clock(elapsedMs) }}</p>
         <ProgressRoot v-else class="bar" :model-value="Math.round(progress * 100)" :max="100" :aria-label="phase">
           <ProgressIndicator class="done" :style="{ width: `${progress * 100}%` }" />

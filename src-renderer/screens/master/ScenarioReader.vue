@@ -45,8 +45,7 @@ const vShown = {
           :aria-current="brief.id === chosenId || undefined"
           @click="chosenId = brief.id"
         >
-          <span class="soft small">{{ brief.service }} · {{ t.drills.level(brief.level) }}</span
-          ><br />{{ title }}
+          <span class="soft small">{{ brief.service }} · {{ t.drills.level(brief.level) }}</span><br />{{ title }}
         </button>
       </template>
     </nav>

@@ -153,9 +153,7 @@ const blocked = computed(() => (planner.isValid ? reason.value : t.plans.preview
       </div>
       <div class="flexible gap-2">
         <dt class="soft">{{ t.plans.preview.calls }}</dt>
-        <dd>
-          {{ calls }} <button type="button" class="link" @click="showDetails">{{ t.plans.preview.show }}</button>
-        </dd>
+        <dd>{{ calls }} <button type="button" class="link" @click="showDetails">{{ t.plans.preview.show }}</button></dd>
       </div>
     </dl>
     <ul v-if="problems.length > 0" class="problems">

@@ -26,9 +26,7 @@ const shown = computed(() =>
 <template>
   <div class="expectations in-row wrap gap-1 rigid small">
     <span class="soft">{{ shown.length === 0 ? say.none : say.holdsIf }}</span>
-    <span v-for="({ name, is }, i) in shown" :key="i" class="expectation"
-      >{{ name }} <b>{{ is }}</b></span
-    >
+    <span v-for="({ name, is }, i) in shown" :key="i" class="expectation">{{ name }} <b>{{ is }}</b></span>
     <span v-if="expectations.length > SHOWN_MAX" class="soft">{{
       t.plans.preview.more(expectations.length - SHOWN_MAX)
     }}</span>

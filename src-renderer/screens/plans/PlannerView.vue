@@ -119,9 +119,7 @@ const goTo = (problem: Problem): void => text.value?.go(problem)
     </FailureNotice>
     <BeforeRun @problem="goTo" />
     <PanelBox v-if="planner.hasLoad" :title="t.plans.timeline" :caption="t.plans.timelineCaption">
-      <template #aside
-        ><button type="button" class="action" @click="pick">{{ t.plans.addFault }}</button></template
-      >
+      <template #aside><button type="button" class="action" @click="pick">{{ t.plans.addFault }}</button></template>
       <PlanLanes />
     </PanelBox>
     <div class="halves grow">

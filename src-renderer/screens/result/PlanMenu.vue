@@ -48,8 +48,6 @@ const items = computed(() => [
 </script>
 
 <template>
-  <MenuBox align="end" :items="items"
-    ><button type="button" class="action">{{ t.result.plan }}</button></MenuBox
-  >
+  <MenuBox align="end" :items="items"><button type="button" class="action">{{ t.result.plan }}</button></MenuBox>
   <RunAgain v-if="isRepeating" :title="model.report.plan.title" :text="model.planText" @close="isRepeating = false" />
 </template>

@@ -130,9 +130,7 @@ function save(): void {
         <span id="service-servers">{{ say.servers }}</span>
         <div class="in-column gap-2" role="group" aria-labelledby="service-servers">
           <div v-for="{ name, use } in servers" :key="name" class="row gap-2">
-            <span>
-              <b>{{ name }}</b> <span class="soft">{{ use }}</span>
-            </span>
+            <span> <b>{{ name }}</b> <span class="soft">{{ use }}</span> </span>
             <input
               v-if="form.calls"
               v-model="form.calls[name]"

@@ -43,9 +43,7 @@ const markRows = computed(() => [
 <template>
   <section class="panel in-column gap-2" :aria-label="title">
     <header class="in-row gap-3 rigid">
-      <slot
-        ><h2 class="one-line">{{ title }}</h2></slot
-      >
+      <slot><h2 class="one-line">{{ title }}</h2></slot>
       <p v-if="caption" class="cut-off soft small">{{ caption }}</p>
     </header>
     <FindingsMap

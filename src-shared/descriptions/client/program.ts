@@ -46,7 +46,8 @@ export interface ProgramRequest {
 
 /** `fail`: the request certainly had no effect. `unknown`: it may have had one. */
 export type ProgramAnswer =
-  { outcome: 'ok'; value: string | null } | { outcome: 'fail' | 'unknown'; error: string | null }
+  | { outcome: 'ok'; value: string | null }
+  | { outcome: 'fail' | 'unknown'; error: string | null }
 
 /** A request without an answer. The answer to a named one can have any `value`, which its own checks read. */
 export type Unanswered = Pick<ProgramRequest, 'op'> & { isNamed?: boolean }

@@ -6,7 +6,9 @@ import { type EditResult, removeValue, setValue, valueAt } from '../../yaml/edit
 
 /** `with-after`: also the time after the fault, until the next one */
 export type Scope =
-  { kind: 'run' } | { kind: 'phase'; phase: PlanPhase } | { kind: 'fault' | 'with-after'; fault: string }
+  | { kind: 'run' }
+  | { kind: 'phase'; phase: PlanPhase }
+  | { kind: 'fault' | 'with-after'; fault: string }
 
 /** Returns every time that a metric can be limited to. */
 export function scopesOf(metric: string, faults: readonly string[]): Scope[] {

@@ -25,8 +25,7 @@ export function graphqlOperations(document: string): GraphqlOperation[] {
   for (const [token] of document.matchAll(TOKEN)) {
     if (token === '(' || token === ')') parentheses += token === '(' ? 1 : -1
     else if (parentheses > 0 || token.startsWith('#') || NO_FIELD.test(token)) continue
-    else if (braces === 0 && words.length === 0 && /^"./s.test(token))
-      continue // a description
+    else if (braces === 0 && words.length === 0 && /^"./s.test(token)) continue // a description
     else if (token === '{') braces++
     else if (NAME.test(token)) (braces === 0 ? words : braces === 1 ? fields : []).push(token)
     else if (token !== '}' || braces === 0) return []

@@ -149,8 +149,8 @@ function besideThePaper(measurements: readonly Measured[]): string {
       String(real.length),
     ]
   })
-  const columns = ['Timeouts (ms)', 'Paper', 'Simulator', 'Real processes', '95 % interval', 'Crashes'].map(
-    (name, i) => (i === 0 ? { name } : { name, quantity: 'duration' as const }),
+  const columns = ['Timeouts (ms)', 'Paper', 'Simulator', 'Real processes', '95 % interval', 'Crashes'].map((name, i) =>
+    i === 0 ? { name } : { name, quantity: 'duration' as const },
   )
   const busy = measurements
     .flatMap(({ comparison }) => [...comparison.invalid, ...comparison.warnings])

@@ -140,8 +140,7 @@ async function become({ ports, nodes }: State): Promise<void> {
 function gateAt(port: number): Gate {
   const accept = (socket: Socket): void => {
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:/, '')
-    if (address === '127.0.0.1')
-      socket.destroy() // the gate's own, from a drop that has just ended
+    if (address === '127.0.0.1') socket.destroy() // the gate's own, from a drop that has just ended
     else tunnel.open({ address, port }).attach(socket)
   }
   const options = { accept: { allowHalfOpen: true }, isMarked: false, host }

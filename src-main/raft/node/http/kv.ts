@@ -240,7 +240,9 @@ function parseKey(encoded: string): { key: string } | { problem: string } {
 }
 
 type Cas =
-  { kind: 'cas'; expect: Buffer | null; value: Buffer } | { kind: 'malformed'; problem: string } | { kind: 'too-large' }
+  | { kind: 'cas'; expect: Buffer | null; value: Buffer }
+  | { kind: 'malformed'; problem: string }
+  | { kind: 'too-large' }
 
 /** Parses the body of a cas: {"expect": string or null, "value": string} and no other fields. */
 function parseCas(bytes: Buffer): Cas {

@@ -21,7 +21,8 @@ export const ANSWER_BYTES_MAX = 64 * 1024 * 1024
 export const EXPIRED_PER_SESSION = 10
 
 export type SessionCheck<Answer> =
-  { verdict: 'execute' | 'old-sequence' | 'session-expired' } | { verdict: 'repeat'; answer: Answer }
+  | { verdict: 'execute' | 'old-sequence' | 'session-expired' }
+  | { verdict: 'repeat'; answer: Answer }
 
 export interface KnownSession<Answer> {
   client: string

@@ -15,9 +15,7 @@ defineProps<{ entry: Entry; isSelected?: boolean }>()
     :data-state="entry.state"
     @click="overview.chosen = { entry: entry.key }"
   >
-    <b class="sign rigid" :class="`tone-${entry.tone}`"
-      ><span>{{ entry.sign }}</span></b
-    >
+    <b class="sign rigid" :class="`tone-${entry.tone}`"><span>{{ entry.sign }}</span></b>
     <span class="title grow">{{ translated(entry.title) }}</span>
   </button>
 </template>

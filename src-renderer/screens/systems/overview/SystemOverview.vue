@@ -41,12 +41,10 @@ watch(() => [systemPage.reference, ownSystems.file?.version, checkup.stored, liv
 
 const graph = computed(() => graphOfDescription(systemPage.description))
 const marks = computed(() =>
-  overview.entries
-    .filter(isPending)
-    .map((entry) => ({
-      entry,
-      place: graph.value ? placeOnMap(entry, graph.value)! : placeOnRing(entry, props.nodes),
-    })),
+  overview.entries.filter(isPending).map((entry) => ({
+    entry,
+    place: graph.value ? placeOnMap(entry, graph.value)! : placeOnRing(entry, props.nodes),
+  })),
 )
 const entry = computed(() =>
   overview.selected !== 'checkup' && 'entry' in overview.selected ? overview.selected.entry : null,
