@@ -83,7 +83,7 @@ export default defineConfig({
           include: ['test/integration/**/*.test.ts'],
           exclude: ['**/*.alone.test.ts'],
           setupFiles: [here('own-ports.ts')],
-          maxWorkers: 5, // they mostly wait: one file uses a third of a core
+          maxWorkers: 4, // they mostly wait: one file uses up to half of a core
           sequence: { groupOrder: 1 }, // projects with different numbers of workers can't run at the same time
         },
       },

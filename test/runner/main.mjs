@@ -4,6 +4,9 @@
  *   main.mjs everyday|long [PATH…]                      a suite, or its files whose path contains a PATH
  *   main.mjs unit|integration|containers|e2e [PATH…]    the same for a level, in both suites
  *   main.mjs changed [COMMIT]                           the checks, and the unit tests that import a changed file
+ *
+ * FAULTLINE_TEST_LAST_START (seconds since 1970) limits the time of a suite: the subjects of `last.mjs` then run last,
+ * and those that would begin later than that are skipped and named.
  */
 import { writeFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
@@ -18,7 +21,7 @@ import { kafkaFolder } from './kafka.mjs'
 import { prepare } from './prepare.mjs'
 import { conclusionOf, filesWithoutResult } from './results.mjs'
 import { runStages, stagesOf, stagesOfChange } from './stages.mjs'
-import { findSuites } from './suites.mjs'
+import { findSuites, splitOffLast } from './suites.mjs'
 
 prepareEnvironment()
 await underRightNode()
@@ -40,10 +43,9 @@ const preparing = prepare(needs(), env).then((failures) => {
   return failures
 })
 
-const ofStages = await runStages(stages, {
+const options = {
   checkout: root,
   env,
-  paths,
   show: true,
   needsDisplay: !hasDisplay(),
   stop: stop.signal,
@@ -51,13 +53,31 @@ const ofStages = await runStages(stages, {
   // The unit tests of the long suite use nothing that is installed, so they run during its downloads.
   before: async ({ level }) => void ((choice === 'long' && level === 'unit') || (await preparing)),
   after: ({ projects }, beganMs) => durations.push(`${projects.join(' and ')} ${lasted(beganMs)}`),
-})
-const results = [...(await preparing), ...ofStages]
+}
+const lastStartMs = 1_000 * Number(env['FAULTLINE_TEST_LAST_START'] || NaN)
+const { first, subjects } = isWholeSuite && lastStartMs > 0 ? splitOffLast(files) : { first: paths, subjects: [] }
+const results = await runStages(stages, { ...options, paths: first })
+/** @type {string[]} */
+const leftOut = []
+for (const { subject, files: own } of subjects) {
+  if (Date.now() <= lastStartMs) {
+    results.push(...(await runStages(stages, { ...options, paths: own })))
+  } else {
+    results.push(...own.map((name) => ({ name, state: 'skipped' })))
+    leftOut.push(`NOT TESTED for lack of time: ${subject} (${own.length} files)`)
+  }
+}
+results.unshift(...(await preparing))
 if (stop.signal.aborted) process.exit(EXIT.canceled)
 if (isWholeSuite) results.push(...filesWithoutResult(files, results))
 
 const { details, problems, totals, exitCode } = conclusionOf(results)
-const closing = [...(isWholeSuite ? [`${choice} suite: ${durations.join(', ')}`] : []), ...details, ...problems]
+const closing = [
+  ...(isWholeSuite ? [`${choice} suite: ${durations.join(', ')}`] : []),
+  ...details,
+  ...problems,
+  ...leftOut,
+]
 for (const text of closing) say(text)
 if (isWholeSuite)
   writeFileSync(inRoot('test-results', `${choice}-closing.log`), closing.map((text) => `${text}\n`).join(''))

@@ -1,6 +1,7 @@
 /** Divides the test files between `npm test` and `npm run test:long`. Each file belongs to exactly one of them. */
 import fs from 'node:fs'
 import { LONG_UNIT_TESTS, TESTS_OF_FEATURES } from '../everyday.mjs'
+import { LAST_SUBJECTS } from '../last.mjs'
 
 const WITHOUT_PROCESSES = ['test/checks.test.ts', 'test/{unit,transcripts}/**/*.test.ts']
 const WITH_PROCESSES = ['test/{integration,containers}/**/*.test.ts', 'test/e2e/*.spec.ts']
@@ -19,4 +20,19 @@ export function findSuites(checkout) {
   )
   const everyday = new Set([...without.filter((file) => !longUnit.has(file)), ...ofFeatures])
   return { everyday: [...everyday], long: [...without, ...real].filter((file) => !everyday.has(file)) }
+}
+
+/**
+ * Divides files into those that always run, and the subjects that follow while there is time.
+ * @param {string[]} files paths from the checkout
+ * @returns {{ first: string[], subjects: { subject: string, files: string[] }[] }}
+ */
+export function splitOffLast(files) {
+  const subjects = Object.entries(LAST_SUBJECTS)
+    .map(([subject, own]) => ({
+      subject,
+      files: own.map((file) => `test/${file}`).filter((one) => files.includes(one)),
+    }))
+    .filter((one) => one.files.length > 0)
+  return { first: files.filter((file) => !subjects.some((one) => one.files.includes(file))), subjects }
 }

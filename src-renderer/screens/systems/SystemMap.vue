@@ -1,8 +1,7 @@
 <!-- The services and links of a system, or the nodes of a cluster. The slot replaces its title. -->
 <script setup lang="ts">
 import { computed } from 'vue'
-import { texts } from '@shared/languages'
-import { grammar } from '@shared/languages'
+import { grammar, texts } from '@shared/languages'
 import { placeNodes } from '@shared/result/maps/ring-geometry'
 import type { Description } from '@shared/descriptions/description'
 import { t } from '../../i18n'

@@ -2,8 +2,9 @@ import { globSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { root } from '../../../src-main/setup/places.mjs'
 import { filesWithoutResult } from '../../runner/results.mjs'
-import { findSuites } from '../../runner/suites.mjs'
+import { findSuites, splitOffLast } from '../../runner/suites.mjs'
 import { LONG_UNIT_TESTS } from '../../everyday.mjs'
+import { LAST_SUBJECTS } from '../../last.mjs'
 
 const { everyday, long } = findSuites(root)
 
@@ -11,6 +12,14 @@ it('each test file belongs to exactly one suite, and each file of a suite exists
   const all = globSync('test/**/*.{test,spec}.ts', { cwd: root, exclude: ['test/pictures/**'] })
   expect([...everyday, ...long].toSorted()).toEqual(all.toSorted())
   expect(long).toEqual(expect.arrayContaining(LONG_UNIT_TESTS.map((file) => `test/${file}`)))
+})
+
+it('a limit of time changes the order of the long suite, loses none of its files, and spares `npm test`', () => {
+  const { first, subjects } = splitOffLast(long)
+  const last = subjects.flatMap(({ files }) => files)
+  expect([...first, ...last].toSorted()).toEqual(long.toSorted())
+  expect(last).toHaveLength(Object.values(LAST_SUBJECTS).flat().length)
+  expect(splitOffLast(everyday)).toEqual({ first: everyday, subjects: [] })
 })
 
 it('`npm test` needs no container engine', () => {
