@@ -7,9 +7,10 @@ import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import type { Comparison } from '@shared/run/studies/comparison'
 import { findElectron } from '../../../src-main/setup/electron.mjs'
+import { openStore } from '../../../src-main/store/store'
 import { textOfPdf } from '../../unit/report/read-back'
 import { until } from '../../until'
-import { type RunningCommand, Sandbox } from './command-line'
+import { type RunningCommand, Sandbox, untilLogged } from './command-line'
 import { expectGone, expectNothingLeft } from './mid-run'
 
 const PLAN = `
@@ -28,15 +29,14 @@ const sandbox = new Sandbox()
 const words = ['compare', sandbox.file('plan.yaml', PLAN), '--json', '--out', join(sandbox.dir, 'out')]
 afterAll(() => sandbox.close())
 
-/**
- * Starts or continues the comparison, and waits until it has this many trials. The first three may be repeated if
- * something disturbed them.
- */
+/** Starts or continues the comparison, and waits until it has stored this many trials that count. */
 async function startedUntil(trials: number): Promise<{ going: RunningCommand; ports: number[] }> {
   const going = sandbox.start(words)
-  const done = (): number =>
-    Math.max(0, ...[...going.stderr().matchAll(/Trial (\d+) of 15/g)].map(([, running]) => Number(running) - 1))
+  await untilLogged(going, ' trials: ')
+  const store = openStore(join(sandbox.data, 'faultline.db'))
+  const done = (): number => store.trials.load(store.studies.list('trials')[0]!.study).trials.length
   await until(`${trials} trials are done`, () => done() >= trials || going.child.exitCode !== null, 150_000)
+  store.close()
   if (going.child.exitCode !== null) throw new Error(`it ended with ${going.child.exitCode}: ${going.stderr()}`)
   return { going, ports: await sandbox.ports() }
 }
