@@ -1,7 +1,7 @@
 /**
- * The files of `npm run test:long` that run last if its time is limited, by subject and in this order. The subjects
- * seldom change, and `npm test` or another file tests each of them too. On a slow computer, none takes more than about
- * 9 minutes. Paths start in this folder.
+ * The files of `npm run test:long` that run last if its time is limited, by subject and in this order. They are the
+ * rarer cases of features that other files test too. On a slow computer, none takes more than about 9 minutes.
+ * Paths start in this folder.
  */
 export const LAST_SUBJECTS = {
   'servers and their drivers': [

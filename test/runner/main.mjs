@@ -23,6 +23,9 @@ import { conclusionOf, filesWithoutResult } from './results.mjs'
 import { runStages, stagesOf, stagesOfChange } from './stages.mjs'
 import { findSuites, splitOffLast } from './suites.mjs'
 
+/** Then a subject of `last.mjs` is ended and fails, so that the suite can still say what has happened. */
+const SUBJECT_MS_MAX = 16 * 60_000
+
 prepareEnvironment()
 await underRightNode()
 
@@ -61,7 +64,11 @@ const results = await runStages(stages, { ...options, paths: first })
 const leftOut = []
 for (const { subject, files: own } of subjects) {
   if (Date.now() <= lastStartMs) {
-    results.push(...(await runStages(stages, { ...options, paths: own })))
+    const beganMs = Date.now()
+    const needed = stages.filter(({ level }) => own.some((file) => file.startsWith(`test/${level}/`)))
+    const limit = AbortSignal.any([stop.signal, AbortSignal.timeout(SUBJECT_MS_MAX)])
+    results.push(...(await runStages(needed, { ...options, paths: own, subject, stop: limit, after: undefined })))
+    durations.push(`${subject} ${lasted(beganMs)}`)
   } else {
     results.push(...own.map((name) => ({ name, state: 'skipped' })))
     leftOut.push(`NOT TESTED for lack of time: ${subject} (${own.length} files)`)

@@ -33,6 +33,7 @@ import { afterRepeat, isRepeatable, resultsOfPlaywright } from './results.mjs'
  * @property {string} checkout the folder that contains test/
  * @property {NodeJS.ProcessEnv} env
  * @property {string[]} paths only files whose path contains one of these; empty = all files
+ * @property {string} [subject] keeps these results apart from those of other files, in a folder of this name
  * @property {boolean} show print the output of the programs
  * @property {boolean} needsDisplay open windows on a virtual display
  * @property {AbortSignal} [stop]
@@ -193,8 +194,8 @@ async function withRepeats(stage, first, options) {
  * @returns {Promise<Result[]>}
  */
 async function runOnce({ program, projects, besideEngine, lane = 0 }, args, options) {
-  const { checkout, env, paths, show, needsDisplay, stop } = options
-  const folder = path.join(checkout, 'test-results', projects[0])
+  const { checkout, env, paths, subject = '', show, needsDisplay, stop } = options
+  const folder = path.join(checkout, 'test-results', subject, projects[0])
   const report = reportIn(folder)
   fs.rmSync(report, { force: true }) // an old report must not be counted
   const display = program.opensWindows && needsDisplay ? ['xvfb-run', '-a', '-s', '-screen 0 1920x1080x24'] : []
