@@ -82,7 +82,7 @@ export function readToday(store: Store, { checkup, subject }: Checkup): SystemTo
   })
   // Advice from before the last measurement of a timeout may have been followed since.
   const current = compared.filter(
-    ({ link, started }) => !links.some((one) => one.link === link && one.started > started),
+    ({ link, started }) => !links.some((one) => one.link === link && one.timeoutMeasured > started),
   )
   const comparisons = [...Map.groupBy(current, ({ link }) => link).values()].map(([newest]) => newest!)
   return { weaknesses, links, comparisons }
