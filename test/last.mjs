@@ -1,9 +1,24 @@
 /**
  * The files of `npm run test:long` that run last if its time is limited, by subject and in this order. They are the
- * rarer cases of features that other files test too. On a slow computer, none takes more than about 9 minutes.
+ * rarer cases of features that other files test too. On a slow computer, none takes more than about 10 minutes.
  * Paths start in this folder.
  */
 export const LAST_SUBJECTS = {
+  'kinds of containers and services': [
+    'containers/clean-up.test.ts',
+    'containers/declared-checks.test.ts',
+    'containers/mysql-commits.test.ts',
+    'containers/new-values.test.ts',
+    'containers/postgresql-commits.test.ts',
+    'containers/silence-control.test.ts',
+    'containers/survey.test.ts',
+    'containers/users-things.test.ts',
+    'integration/engine/checkup.alone.test.ts',
+    'integration/engine/described.alone.test.ts',
+    'integration/engine/feeds.alone.test.ts',
+    'integration/engine/timeout-changes.alone.test.ts',
+    'integration/engine/workers.alone.test.ts',
+  ],
   'servers and their drivers': [
     'integration/tap/amqp-drivers.test.ts',
     'integration/tap/mongodb-drivers.test.ts',
@@ -39,7 +54,9 @@ export const LAST_SUBJECTS = {
   ],
   'clusters in the window': [
     'e2e/compare.spec.ts',
+    'e2e/endings.spec.ts',
     'e2e/fuzz.spec.ts',
+    'e2e/live.spec.ts',
     'e2e/playground.spec.ts',
     'e2e/browsing.alone.spec.ts',
     'e2e/repeat.alone.spec.ts',
