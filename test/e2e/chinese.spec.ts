@@ -56,7 +56,7 @@ test('every screen is in Chinese and fits', async ({ lab }) => {
   await shows('system')
   await page.getByRole('button', { name: '更多' }).click()
   await page.getByRole('menuitem', { name: '参数对比' }).click()
-  await page.getByLabel('参数 1', { exact: true }).selectOption({ label: '读超时' })
+  await page.getByLabel('要改变的参数', { exact: true }).selectOption({ label: '读超时' })
   await shows('system-compare')
 })
 
