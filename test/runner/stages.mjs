@@ -121,7 +121,7 @@ export const stagesOfChange = (commit) => [
 ]
 
 /**
- * Runs all stages, even if some fail. It is a failure if no test ran: in a stage, or with `paths` in all of them.
+ * Runs all stages, even if some fail. It is a failure if no test ran: on a level, or with `paths` in all of them.
  * @param {Stage[]} stages
  * @param {Options} options
  * @returns {Promise<Result[]>}
@@ -148,9 +148,10 @@ export async function runStages(stages, options) {
   await Promise.all(Object.values(lanes).map(runInTurn))
 
   const all = []
-  for (const [stage, first] of firstResults) {
-    const results = await withRepeats(stage, first, options)
-    all.push(...(options.paths.length > 0 ? results : orFailure(stage.projects.join(', '), results)))
+  for (const [level, own] of Map.groupBy(firstResults, ([stage]) => stage.level)) {
+    const results = []
+    for (const [stage, first] of own) results.push(...(await withRepeats(stage, first, options)))
+    all.push(...(options.paths.length > 0 ? results : orFailure(level, results)))
   }
   return orFailure(options.paths.join(', '), all)
 }
