@@ -7,6 +7,17 @@ import { masterPage } from './game-day'
 import { expect, shoot, shootWindow, test } from './lab'
 import { cutOff, expectToFit, resize, textsSmallerThan } from './layout'
 
+/** The menu's keys act on the focused window. The focus comes a little after it is asked for, and other tests take it too. */
+function pressOnceFocused(own: BrowserWindow, keyCode: string): boolean {
+  if (!own.isFocused()) {
+    own.focus()
+    return false
+  }
+  const modifier = process.platform === 'darwin' ? 'meta' : 'control'
+  own.webContents.sendInputEvent({ type: 'keyDown', keyCode, modifiers: [modifier] })
+  return true
+}
+
 test('the master reads a scenario in private, and the team can read every label of it', async ({ lab }) => {
   const { page: team } = lab
   const button = (name: string) => team.getByRole('button', { name, exact: true })
@@ -58,14 +69,7 @@ test('the master reads a scenario in private, and the team can read every label 
     ['-', 1.5],
     ['0', 1],
   ] as const) {
-    await window.evaluate((own: BrowserWindow, key) => {
-      own.focus()
-      own.webContents.sendInputEvent({
-        type: 'keyDown',
-        keyCode: key,
-        modifiers: [process.platform === 'darwin' ? 'meta' : 'control'],
-      })
-    }, keyCode)
+    await expect.poll(() => window.evaluate(pressOnceFocused, keyCode)).toBe(true)
     await expect.poll(zoom).toBe(factor)
     expect(saved()).toMatchObject({ zoom: factor })
   }
