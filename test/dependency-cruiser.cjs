@@ -115,6 +115,7 @@ module.exports = {
           '^src-main/judge/diagnosis/',
           '^src-shared/stats/',
           '^src-shared/(vocabulary|run/figures)/diagnosis\\.ts$',
+          '^src-shared/vocabulary/links\\.ts$',
           '^src-shared/languages/(message|text)\\.ts$',
         ],
       },

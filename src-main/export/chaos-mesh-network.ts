@@ -10,6 +10,7 @@ import { message } from '@shared/languages/message'
 import { isText, type Text } from '@shared/languages/text'
 import { has } from '@shared/plan/capabilities'
 import type { Link } from '@shared/plan/faults/shapes'
+import { linkName } from '@shared/vocabulary/links'
 import { combined, onlyNotes, type ChaosContext, type Translation } from './chaos-mesh-objects'
 import { isPickedByMesh, type ServiceLink } from './service-pods'
 
@@ -87,7 +88,7 @@ function betweenServices(
   )
   if (twice) return [twice.service.hasPeers ? say.nameMember : say.namePods(twice.service.name)]
   const changed = [
-    ...impossible.map((link) => say.leavesOut(linkName(link), say.noPods(link.from.service.name))),
+    ...impossible.map(({ from, to }) => say.leavesOut(linkName(from.service.name, to.service.name), say.noPods(from.service.name))),
     ...(what.action === 'delay' ? [say.delaysHandshake] : []),
     ...(spec.values['mode'] === 'stall' ? [say.stallDrops] : []),
   ]
@@ -95,8 +96,6 @@ function betweenServices(
   if (what.action === 'partition' && !links.every(isCutBack)) changed.push(say.cutsBothWays)
   return [...connections.map((connection) => objectOf(connection, what)), onlyNotes(changed)]
 }
-
-const linkName = ({ from, to }: ServiceLink): string => `${from.service.name}->${to.service.name}`
 
 const hasSender = ({ from }: ServiceLink): boolean => from.service.labels !== null
 

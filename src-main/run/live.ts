@@ -10,13 +10,13 @@ import { baseDelay } from '@shared/plan/topology/base-network'
 import { namedServices } from '@shared/services/names'
 import { carriesData, dials, independentNodes, isSpare } from '@shared/plan/topology/services'
 import { Elections } from '@shared/run/figures/elections'
+import { linkName } from '@shared/vocabulary/links'
 import { objectiveOf } from '@shared/run/figures/slo'
 import { innerOf, type InnerSample, type RunEvent } from '@shared/run/records/event'
 import type { Phase } from '@shared/vocabulary/runs'
 import type { FaultInForce } from '@shared/run/in-force'
 import { currentLeader, isStaleLeader, type NodeProcess } from '../cluster/node-process'
 import type { ActiveFault } from '../faults/active-fault'
-import { proxyName } from '../tap/relay/proxy-name'
 import type { LoadWindow } from './live-load'
 import {
   ElectionSeries,
@@ -293,7 +293,7 @@ function quorumOf({ nodes, faults }: LiveSource): Pick<ServiceReadings, 'voters'
   const running = voters.filter(({ state }) => state === 'running').map(({ id }) => id)
   const cut = cutLinks(faults)
   const reaches = (from: string, to: string): boolean =>
-    from === to || !(cut.has(linkName({ from, to })) || cut.has(linkName({ from: to, to: from })))
+    from === to || !(cut.has(linkName(from, to)) || cut.has(linkName(to, from)))
   const reachable = Math.max(0, ...running.map((from) => running.filter((to) => reaches(from, to)).length))
   return { voters: voters.length, running: running.length, reachable }
 }
@@ -337,10 +337,9 @@ const cutLinks = (faults: LiveSource['faults']): ReadonlySet<string> =>
   new Set(
     acting(faults)
       .filter(cutsLinks)
-      .flatMap(({ drawn }) => drawn.links.map(linkName)),
+      .flatMap(({ drawn }) => drawn.links.map(({ from, to }) => linkName(from, to))),
   )
 const cutsLinks = ({ spec }: ActiveFault): boolean => faultOf(spec.fault).takesOut(spec.values) === 'links'
-const linkName = ({ from, to }: { from: string; to: string }): string => proxyName(from, to)
 
 function nodeState(node: NodeProcess, nodes: readonly NodeProcess[]): LiveFrame['nodes'][number]['state'] {
   if (node.state !== 'running') return node.state
@@ -370,7 +369,7 @@ function linksOf({ nodes, faults, plan }: LiveSource): LiveFrame['links'] {
   for (const fault of acting(faults).filter((one) => !cutsLinks(one))) {
     const delayMs = faultOf(fault.spec.fault).delayMs(fault.spec.values)
     for (const link of placeOf(fault, plan).links) {
-      const name = linkName(link)
+      const name = linkName(link.from, link.to)
       if (delayMs > 0) slow.set(name, (slow.get(name) ?? 0) + delayMs)
       else touched.add(name)
     }
@@ -379,7 +378,7 @@ function linksOf({ nodes, faults, plan }: LiveSource): LiveFrame['links'] {
     nodes
       .filter((to) => to !== from && carriesData(plan.cluster, { from: from.id, to: to.id }))
       .map((to) => {
-        const name = linkName({ from: from.id, to: to.id })
+        const name = linkName(from.id, to.id)
         const state = cut.has(name) ? 'cut' : touched.has(name) ? 'touched' : slow.has(name) ? 'slow' : 'ok'
         const rttMs = from.sample?.links.find((link) => link.peer === to.id)?.rttMs ?? null
         return {

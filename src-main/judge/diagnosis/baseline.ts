@@ -1,7 +1,8 @@
 /** The baseline of each reading: its median over the seconds in which the node or link had no problem. */
+import { linkName } from '@shared/vocabulary/links'
 import { median } from '@shared/stats/quantiles'
 import type { DependencySecond } from './dependencies'
-import { CLIENTS, clientPath, linkName, MACHINE, type Second } from './seconds'
+import { CLIENTS, clientPath, MACHINE, type Second } from './seconds'
 
 /** The baseline covers the last minute. */
 const SECONDS_MAX = 60

@@ -6,6 +6,7 @@
  * many silent links.
  */
 import type { Evidence, DiagnosisFinding } from '@shared/run/figures/diagnosis'
+import { endsOf } from '@shared/vocabulary/links'
 import type { Rule, Sign } from './rule'
 import { CLIENTS, MACHINE, type Second, SECOND_MS } from './seconds'
 
@@ -114,11 +115,10 @@ function supports(confirmed: Episode, weak: Episode): boolean {
     confirmed.confirmed !== null &&
     overlaps &&
     weak.signs.length > 1 &&
+    [confirmed, weak].every(({ about }) => about.includes('->')) &&
     endsOf(confirmed.about).some((end) => endsOf(weak.about).includes(end))
   )
 }
-
-const endsOf = (about: string): string[] => (about.includes('->') ? about.split('->') : [])
 
 function findingOf(rule: Rule, group: readonly Episode[], all: readonly Second[]): DiagnosisFinding {
   const abouts = [...new Set(group.map(({ about }) => about))].sort()

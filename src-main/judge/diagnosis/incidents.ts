@@ -4,11 +4,12 @@
  */
 import { message } from '@shared/languages/message'
 import type { Evidence, DiagnosisFinding, Incident, Symptom } from '@shared/run/figures/diagnosis'
+import { linkName } from '@shared/vocabulary/links'
 import { median } from '@shared/stats/quantiles'
 import type { Cause, SymptomKind } from '@shared/vocabulary/diagnosis'
 import type { Alert } from './observed'
 import { DELAYS } from './rule'
-import { linkName, type Second, SECOND_MS } from './seconds'
+import { type Second, SECOND_MS } from './seconds'
 
 /** With a longer gap between them, two findings belong to different incidents. */
 const GAP_MS = 2_000

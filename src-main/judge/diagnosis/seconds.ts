@@ -1,6 +1,7 @@
 /**
  * Summarises the observations second by second, as the rules need them. A second contains what was known at its end.
  */
+import { linkName } from '@shared/vocabulary/links'
 import { ascending, finite, median, quantile } from '@shared/stats/quantiles'
 import { type DependencySecond, dependencySeconds } from './dependencies'
 import type { LinkReport, ObservedNodeReport, Observed, Probe, ObservedRequest } from './observed'
@@ -277,9 +278,6 @@ export interface LinkSecond {
 
 /** Shorter silences are normal on a busy machine. */
 const SILENCE_MS = 250
-
-export const linkName = (from: string, to: string): string => `${from}->${to}`
-export const endsOf = (link: string): [from: string, to: string] => link.split('->') as [string, string]
 
 /** The clients' path to a node is named like a link: `client->n1`. */
 const CLIENT_PATH = 'client->'

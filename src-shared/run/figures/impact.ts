@@ -3,6 +3,8 @@ import type { UnreadFields } from '../../protocols/unread'
 import { type ProtocolName, type ProtocolTraits, traitsOf } from '../../protocols/protocols'
 import type { Times } from './response'
 
+export { endsOf } from '../../vocabulary/links'
+
 /** How many requests were bad for one reason: the `error` of their operation, or `LATE`. */
 export interface ErrorCount {
   error: string
@@ -166,6 +168,3 @@ export const linkTraits = ({ speaks, protocol }: LinkProtocol): ProtocolTraits =
 
 /** Whether the figures of a link count calls. Otherwise they count bytes. */
 export const hasCalls = (link: LinkProtocol): boolean => linkTraits(link).namedBy !== null
-
-/** Returns the caller and the called service of a link. */
-export const endsOf = (link: string): [from: string, to: string] => link.split('->') as [string, string]

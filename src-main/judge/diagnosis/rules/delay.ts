@@ -1,7 +1,8 @@
 /** Delays on links: latency, jitter, and narrow links that delay whatever carries the log. */
 import { message } from '@shared/languages/message'
+import { linkName } from '@shared/vocabulary/links'
 import { isHealthy, linksBetweenHealthy, type Rule, type RuleContext, type Sign } from '../rule'
-import { clientPath, linkName, type LinkSecond, type Second } from '../seconds'
+import { clientPath, type LinkSecond, type Second } from '../seconds'
 
 const TIMES_BASELINE = 3
 const MORE_MS = 10

@@ -5,11 +5,11 @@
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Evidence } from '@shared/run/figures/diagnosis'
+import { endsOf } from '@shared/vocabulary/links'
 import type { Cause } from '@shared/vocabulary/diagnosis'
 import type { RollingBaseline } from '../baseline'
 import type { DependencySecond } from '../dependencies'
 import type { Rule, RuleContext, Sign } from '../rule'
-import { endsOf } from '../seconds'
 
 const say = message.evidence
 

@@ -1,8 +1,9 @@
 /** Links that carry nothing: partitions and flapping links. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { endsOf, linkName } from '@shared/vocabulary/links'
 import { isHealthy, linksBetweenHealthy, type Rule, type RuleContext, type Sign } from '../rule'
-import { clientPath, isClientPath, linkName, type NodeSecond } from '../seconds'
+import { clientPath, isClientPath, type NodeSecond } from '../seconds'
 import { isQueued } from './delay'
 
 /** A link that is cut during a second still completes round trips before the cut. */
@@ -110,7 +111,7 @@ function describeCut(links: readonly string[], members: readonly string[]): Mess
 const reverse = (link: string): string => link.split('->').reverse().join('->')
 
 function describeOneWay(links: readonly string[], members: readonly string[]): Message {
-  const ends = links.map((link) => link.split('->') as [string, string])
+  const ends = links.map(endsOf)
   const deaf = members.find((node) => ends.length === members.length - 1 && ends.every(([, to]) => to === node))
   const mute = members.find((node) => ends.length === members.length - 1 && ends.every(([from]) => from === node))
   if (deaf !== undefined) return message.evidence.cut.deaf(deaf)
