@@ -207,19 +207,21 @@ export function wasNoticed({ report }: StudyRun): boolean {
 export function doubtOf(run: StudyRun): Text {
   const { report } = run
   const { rows: say } = message.checkups
-  const { sentence } = message.systems
-  if (!report.valid) return message.results.outcome.asSentences(report.invalid.slice(0, 1))
+  const { asSentences } = message.results.outcome
+  if (!report.valid) return asSentences(report.invalid.slice(0, 1))
   if (report.end !== 'COMPLETED' || report.warm_up?.end === 'bad') return reasonOf(report)
   const slow = report.expectations.filter((one) => isOnlySlow(one, report))
   if (slow.length > 0)
     return say.onlySlow(symptomNames(slow), 1 - Math.min(...slow.map(({ observed }) => Number(observed))))
   const fault = judgedFault(report)
-  if (fault?.not_shown !== undefined) return (fault.unexercised ? sentence : say.notShown)(fault.not_shown)
+  if (fault?.unexercised)
+    return asSentences([message.exercise.ofFault(message.opening.expectations.theFault, fault.not_shown!)])
+  if (fault?.not_shown !== undefined) return say.notShown(fault.not_shown)
   if (fault?.good_before !== undefined) return say.badBefore(fault.good_before)
   const missed = missedNodes(run)
   if (missed.length > 0) return say.notReached(missed)
   const open = report.expectations.find((one) => one.held === null && !isOpenImplied(one, report))
   const check = open && checkOf(open, report)
   if (check) return message.grammar.labelled(check.name, check.summary)
-  return open ? say.noValue(expectationName(open)) : reasonOf(report)
+  return open ? say.noValue(expectationName(open, report.faults)) : reasonOf(report)
 }

@@ -12,6 +12,7 @@ import { recoveryOf } from '@shared/result/facts/recovery'
 import { recoveryText } from '@shared/result/outcome'
 import { factText, mostImportant } from '@shared/result/sections/services'
 import { lineOf } from '@shared/result/words/events'
+import { faultText, nameAndRest } from '@shared/result/words/fault-name'
 import type { EventDetails } from '@shared/run/records/event'
 import type { FaultResult, Report } from '@shared/run/report'
 import type { Phase } from '@shared/vocabulary/runs'
@@ -90,13 +91,14 @@ export class Story {
   }
 
   private fault(event: Of<'fault'>): string | null {
-    const { id, fault, stage, targets } = event
+    const { stage } = event
+    const [name, rest] = nameAndRest(event)
     if (stage === 'failed') return logged(event)
-    if (stage === 'undone') return say.faultEnded(id)
+    if (stage === 'undone') return say.faultEnded(translated(name))
     if (stage !== 'acknowledged') return null
     this.leaderChanges = 0
     this.told.clear()
-    return say.fault(id, fault, targets)
+    return say.fault(translated(name), rest)
   }
 
   /** Returns a text only the first time since the last fault. */
@@ -120,25 +122,26 @@ export const factLines = ({ service_facts: all = [] }: Report): string[] =>
   mostImportant(all, FACTS_MAX).map((fact) => plain(factText(fact)))
 
 function recoveryLine(fault: FaultResult, report: Report): string | null {
-  const { id } = fault
+  const name = faultText(fault.id, report.faults)
   if (fault.effective_ms === null) return null
-  if (fault.unexercised) return texts.exercise.ofFault(id, translated(fault.not_shown!))
-  if (fault.not_shown !== undefined) return say.recovery.notConfirmed(id)
-  if (fault.good_before !== undefined) return say.recovery.badBefore(id)
+  if (fault.unexercised)
+    return texts.results.outcome.asSentences([texts.exercise.ofFault(name, translated(fault.not_shown!))])
+  if (fault.not_shown !== undefined) return say.recovery.notConfirmed(name)
+  if (fault.good_before !== undefined) return say.recovery.badBefore(name)
   const recovery = recoveryOf(fault)
   switch (recovery.kind) {
     case 'restored':
       return recovery.ms === 0
-        ? say.recovery.noOutage(id)
-        : say.recovery.restored(id, recoveryText(recovery.ms, report))
+        ? say.recovery.noOutage(name)
+        : say.recovery.restored(name, recoveryText(recovery.ms, report))
     case 'no impact':
-      return say.recovery.noOutage(id)
+      return say.recovery.noOutage(name)
     case 'not restored':
       return recovery.atLeastMs === null
-        ? say.recovery.notRestored(id)
-        : say.recovery.unconfirmed(id, recoveryText(recovery.atLeastMs, report))
+        ? say.recovery.notRestored(name)
+        : say.recovery.unconfirmed(name, recoveryText(recovery.atLeastMs, report))
     case 'not measured':
-      return say.recovery.notMeasured(id)
+      return say.recovery.notMeasured(name)
   }
 }
 

@@ -88,7 +88,9 @@ function betweenServices(
   )
   if (twice) return [twice.service.hasPeers ? say.nameMember : say.namePods(twice.service.name)]
   const changed = [
-    ...impossible.map(({ from, to }) => say.leavesOut(linkName(from.service.name, to.service.name), say.noPods(from.service.name))),
+    ...impossible.map(({ from, to }) =>
+      say.leavesOut(linkName(from.service.name, to.service.name), say.noPods(from.service.name)),
+    ),
     ...(what.action === 'delay' ? [say.delaysHandshake] : []),
     ...(spec.values['mode'] === 'stall' ? [say.stallDrops] : []),
   ]

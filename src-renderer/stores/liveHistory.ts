@@ -74,7 +74,7 @@ export class LiveHistory {
   #addLog(added: LiveFrame['log']): void {
     const log = [...this.log]
     for (const line of added.map((one) => ({ ...one, ...shownLine(one) }))) {
-      if (!log.slice(-REPEAT_AFTER_LINES).some(({ text }) => text === line.text))
+      if (!log.slice(-REPEAT_AFTER_LINES).some(({ source, text }) => source === line.source && text === line.text))
         log.push({ ...line, key: this.#logKey++ })
     }
     if (log.length > this.log.length) this.log = log.slice(-LOG_MAX)

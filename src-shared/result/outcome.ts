@@ -26,7 +26,7 @@ import { type Figure, type Tone, toneSigns } from './document'
 import { countBad, findSlowestMs } from './facts/facts'
 import { isOfEntry } from './facts/faults'
 import { atPrecision, headlineRecovery, isFromEnd, longestRecovery } from './facts/recovery'
-import { faultInSentence, faultInWords } from './words/fault-name'
+import { faultInSentence, faultInWords, faultTextInSentence, type NamedFault } from './words/fault-name'
 import { searchFigures } from './sections/call-by-call'
 import {
   conclusiveTimeouts,
@@ -161,11 +161,11 @@ function decisionOf(report: Report): Message {
         const cause = end === 'ERRORED' && stopped_by ? [stopped_by] : []
         return message.grammar.sentences([...flaggedSoFar(report.timeouts), report.timeouts.inconclusive, ...cause])
       }
-      const open = expectations.filter(({ held, unexercised }) => held === null && !unexercised).map(expectationName)
+      const open = expectations.filter(({ held, unexercised }) => held === null && !unexercised)
       const ended =
         end === 'ERRORED' && stopped_by ? message.grammar.noted(tell.endedEarly, stopped_by) : tell.endedEarly
       const why = [
-        ...(open.length > 0 ? [tell.noValue(open)] : []),
+        ...(open.length > 0 ? [tell.noValue(open.map((one) => expectationName(one, faults)))] : []),
         ...(report.effects?.inconclusive ? [report.effects.inconclusive] : []),
         ...withoutEffect(faults),
         ...alreadyBad(faults),
@@ -188,7 +188,7 @@ const hasEndedInWarmUp = ({ warm_up, plan }: Report): boolean => warm_up?.end ==
 
 function missedText(one: ExpectationResult, report: Report): Message {
   const sentence = one.on_failure ? tell.missedByFailures : tell.missedOne
-  return sentence(expectationName(one), observedValue(one, report), one.expected)
+  return sentence(expectationName(one, report.faults), observedValue(one, report), one.expected)
 }
 
 /** Returns the reasons why a run is invalid, as sentences. */
@@ -217,11 +217,16 @@ function alreadyBad(faults: readonly FaultResult[]): Message[] {
 
 type Expected = Omit<ExpectationResult, 'expected' | 'observed' | 'held'>
 
-/** Returns the name of an expectation, e.g. `recovery of crash-1`. */
-export function expectationName(expectation: Expected): Message {
+/**
+ * Returns the name of an expectation, e.g. "recovery after the crash of n1".
+ *
+ * @param faults without them, the name has the id of its fault, and serves as a key: `recovery of crash-1`
+ */
+export function expectationName(expectation: Expected, faults?: readonly NamedFault[]): Message {
   const { metric, fault, during, link, op } = expectation
   if (expectation.check !== undefined) return tell.named(metric, [message.grammar.verbatim(expectation.check)])
-  const time = fault === undefined ? [] : [during === 'fault' ? tell.about.during(fault) : tell.about.fault(fault)]
+  const when = tell.about[during === 'fault' ? 'during' : faults ? 'after' : 'fault']
+  const time = fault === undefined ? [] : [when(faults ? faultInWords(fault, faults) : fault)]
   const about = (...keys: ('phase' | 'op' | 'group' | 'slo')[]): Message[] =>
     keys.flatMap((key) => (expectation[key] ? [tell.about[key](expectation[key])] : []))
   if (link === undefined) return tell.named(metric, [...time, ...about('phase', 'op', 'group', 'slo')])
@@ -233,7 +238,8 @@ export function expectationName(expectation: Expected): Message {
   ])
 }
 
-export const expectationLabel = (expectation: Expected): string => translated(expectationName(expectation))
+export const expectationLabel = (expectation: Expected, faults?: readonly NamedFault[]): string =>
+  translated(expectationName(expectation, faults))
 
 /** Formats the observed value in its unit. For latencies and response times it adds the share of failures. */
 export function observedValue(expectation: ExpectationResult, report: Pick<Report, 'goodput' | 'faults'>): Text {
@@ -308,7 +314,7 @@ function noImpactNote(report: LoadReport): string {
 
 function recoveryFigure(report: LoadReport): Pick<Figure, 'value' | 'note'> {
   const longest = headlineRecovery(report)
-  const named = (id: string): string => translated(faultInSentence(id, report.faults))
+  const named = (id: string): string => faultTextInSentence(id, report.faults)
   switch (longest?.kind) {
     case undefined:
       return { value: null, note: say.noFaults }

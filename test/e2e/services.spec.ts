@@ -54,7 +54,9 @@ test('the shop is broken by hand, its film plays, and the faults become a plan',
   await expect(page.getByText('Tick “Hangs” on the link that has this timeout.')).toBeVisible()
   await page.getByRole('checkbox', { name: /→ payments: Hangs$/ }).check()
   await expect(page.getByText('Tick “Hangs” on the link that has this timeout.')).toBeHidden()
-  await expect(page.getByRole('list', { name: 'Expectations' })).toContainText('to payments was cut off: at most')
+  await expect(page.getByRole('list', { name: 'Expectations' })).toContainText(
+    /during the partition on \w+→payments: at most/,
+  )
   await expectToFit(lab, 'services-compare')
   await page.getByRole('button', { name: '← Shop' }).click()
   await page.getByRole('button', { name: 'Playground' }).click()

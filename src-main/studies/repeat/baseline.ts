@@ -49,12 +49,14 @@ const format = z.object({
 })
 
 /** @throws FaultlineError unless a gate could rely on these runs */
-export function requireEvidence({ title, repeat, end, usable, planned, problem, expectations }: Repeat): void {
+export function requireEvidence({ title, repeat, end, usable, planned, problem, expectations, faults }: Repeat): void {
   const refuse = (code: 'violated' | 'inconclusive', reason: Message): never => {
     throw new FaultlineError(code, say.saving.refused(title, reason), say.errors.showRuns(repeat))
   }
-  const violated = expectations.filter((one) => one.missed > 0 && isProof(one))
-  if (violated.length > 0) refuse('violated', say.saving.violated(violated.map(expectationName)))
+  const violated = expectations
+    .filter((one) => one.missed > 0 && isProof(one))
+    .map((one) => expectationName(one, faults))
+  if (violated.length > 0) refuse('violated', say.saving.violated(violated))
   if (!isMost(usable, planned)) refuse('inconclusive', say.tooFew(usable, planned, problem))
   if (end !== 'COMPLETED') refuse('inconclusive', say.stopped(problem))
 }

@@ -10,6 +10,7 @@ import { plannedFaultsOf } from '@shared/plan/faults/planned'
 import { outlineOf } from '@shared/plan/parse'
 import { expectedMs, expectedRuns, REPEATS_MAX } from '@shared/plan/variants/run-comparison'
 import { plainLimit } from '@shared/result/opening/expectations'
+import { faultText } from '@shared/result/words/fault-name'
 import { brokenText, figureName } from '@shared/result/words/figure-names'
 import { duration } from '@shared/result/words/numbers'
 import { t } from '../../i18n'
@@ -66,10 +67,10 @@ const scopes = computed(() => {
     ...faults.flatMap((fault): [object, string][] =>
       narrowedBy.includes('phase')
         ? [
-            [{ fault, during: 'fault' }, t.study.during(fault)],
-            [{ fault, during: 'fault-and-after' }, t.study.after(fault)],
+            [{ fault, during: 'fault' }, faultText(fault, planned.value)],
+            [{ fault, during: 'fault-and-after' }, t.study.after(faultText(fault, planned.value))],
           ]
-        : [[{ fault }, fault]],
+        : [[{ fault }, faultText(fault, planned.value)]],
     ),
   ]
   return new Map(all.map(([keys, name]) => [JSON.stringify({ ...fixed.value, ...keys }), name]))

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import { texts } from '@shared/languages'
+import { plannedFaultsOf } from '@shared/plan/faults/planned'
 import { expectationLabel } from '@shared/result/outcome'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
@@ -18,7 +19,10 @@ const shown = computed(() =>
       const scope = Object.entries({ slo, check, fault, during, phase, op, group, link }).filter(
         ([, value]) => value !== null,
       )
-      return { name: expectationLabel({ metric, ...Object.fromEntries(scope) }), is }
+      return {
+        name: expectationLabel({ metric, ...Object.fromEntries(scope) }, plannedFaultsOf(planner.valid!.plan)),
+        is,
+      }
     }),
 )
 </script>

@@ -20,16 +20,12 @@ export const comparisonAnswers = {
   sections: { glance: 'At a glance', reasons: 'Reasons and conditions', charts: 'More charts' },
   allFigures: 'every figure of every configuration',
 
-  /** @param scope such as "while stock was frozen" */
+  /** @param scope such as "during the freeze of stock" */
   figure: (name: string, scope: string[]) => [name, ...scope].join(' '),
   scope: {
     of: (name: string) => `for ${name}`,
     link: (link: string) => `on ${link}`,
     named: (name: string) => `“${name}”`,
-    during: (event: string) => `while ${event}`,
-    after: (event: string) => `after ${event}`,
-    duringFault: (id: string) => `during the fault “${id}”`,
-    afterFault: (id: string) => `after the fault “${id}” began`,
     phase: (phase: string) => (phase === 'faults' ? 'during the faults' : `in the ${phase} phase`),
   },
   column: (figure: string, expected: string | null) =>
@@ -38,25 +34,10 @@ export const comparisonAnswers = {
     `Figures are medians of the runs.${hasExpectations ? ' A run held if it met every expectation of the plan.' : ''}`,
 
   faults: {
-    targets: { leader: 'the leader', follower: 'a follower', any: 'one node', all: 'every node' },
-    link: (from: string, to: string) => `traffic from ${from} to ${to}`,
-    bothWays: (a: string, b: string) => `traffic between ${a} and ${b}`,
-    system: 'the system',
-    kinds: {
-      crash: (target: string) => `${target} was down`,
-      'power-cut': (target: string) => `${target} had no power`,
-      pause: (target: string) => `${target} was frozen`,
-      partition: (target: string) => `${target} was cut off`,
-      latency: (target: string) => `${target} was slow`,
-      bandwidth: (target: string) => `${target} was throttled`,
-      'http-error': (target: string) => `${target} had HTTP errors`,
-      'fsync-slow': (target: string) => `${target} had a slow disk`,
-    },
-    other: (target: string, kind: string) => `${target} had the fault “${kind}”`,
-    lasting: (event: string, time: string, parameters: string) =>
-      `${event} for ${time}${parameters === '' ? '' : ` (${parameters})`}`,
-    more: (faults: number) => `${plural(faults, 'more fault')} followed`,
-    inEachRun: (events: string[]) => `In each run, ${listed(events)}.`,
+    lasting: (fault: string, time: string, parameters: string) =>
+      `${fault} (${time}${parameters === '' ? '' : `, ${parameters}`})`,
+    more: (faults: number) => plural(faults, 'more fault'),
+    inEachRun: (faults: string[]) => `Each run included ${listed(faults)}.`,
   },
 
   held: (held: number, of: number, rival: string, rivalHeld: number, rivalOf: number, among: number) =>

@@ -1,6 +1,6 @@
 /** The sentences about the events of a run, for the live log, the terminal and the report's log. */
 import type { FaultStage, Role } from '../../vocabulary/runs'
-import { listed } from './grammar'
+import { capital, listed } from './grammar'
 
 /** Members after a change. `learners` is empty or a list of names. */
 interface Members {
@@ -83,16 +83,16 @@ export const events = {
     changes: (node: string, index: number) =>
       `${node} wrote a snapshot up to entry ${index} (changes since the last one).`,
   },
-  /** @param name id of the fault, with its kind unless the id names it */
+  /** @param targets those that the name of the fault leaves out */
   fault: {
-    planned: (name: string, targets: readonly string[]) => `${name} is due${on(targets)}`,
+    planned: (name: string, targets: readonly string[]) => `${capital(name)} is due${on(targets)}`,
     requested: (name: string, targets: readonly string[]) => `Injecting ${name}${on(targets)}`,
-    acknowledged: (name: string, targets: readonly string[]) => `${name} took effect${on(targets)}`,
+    acknowledged: (name: string, targets: readonly string[]) => `${capital(name)} took effect${on(targets)}`,
     observed: (name: string, targets: readonly string[]) => `The effect of ${name}${on(targets)} is confirmed`,
     'undo-requested': (name: string, _targets: readonly string[]) => `Ending ${name}`,
-    undone: (name: string, _targets: readonly string[]) => `${name} has ended`,
+    undone: (name: string, _targets: readonly string[]) => `${capital(name)} has ended`,
     'observed-gone': (name: string, _targets: readonly string[]) => `The effect of ${name} is gone`,
-    failed: (name: string, targets: readonly string[]) => `${name} failed${on(targets)}`,
+    failed: (name: string, targets: readonly string[]) => `${capital(name)} failed${on(targets)}`,
   } satisfies Record<Exclude<FaultStage, 'measured'>, (name: string, targets: readonly string[]) => string>,
   measured: (what: string, size: string) => `Measured effect of ${what}: ${size}`,
   notMeasured: 'not measured',

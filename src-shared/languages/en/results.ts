@@ -34,6 +34,7 @@ export const results = {
     /** what an expectation is about, after its metric: "recovery of crash-1", "latency.p99 in faults of writes" */
     about: {
       fault: (fault: string) => `of ${fault}`,
+      after: (fault: string) => `after ${fault}`,
       during: (fault: string) => `during ${fault}`,
       phase: (phase: string) => `in ${phase}`,
       op: (op: string) => (op === 'read' || op === 'write' ? `of ${op}s` : `for ${op}`),

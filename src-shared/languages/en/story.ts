@@ -1,5 +1,5 @@
 /** What the terminal shows while a run is in progress. */
-import { plural } from './grammar'
+import { capital, plural } from './grammar'
 
 /** A partition can have dozens of links. */
 const few = (names: readonly string[]): string =>
@@ -8,9 +8,9 @@ const few = (names: readonly string[]): string =>
 export const story = {
   start: (nodes: number, leader: string | null) =>
     `The load starts on ${plural(nodes, 'node')}.${leader === null ? '' : ` ${leader} is the leader.`}`,
-  fault: (id: string, kind: string, targets: readonly string[]) =>
-    `Fault ${id} begins: ${kind}${targets.length === 0 ? '' : ` on ${few(targets)}`}.`,
-  faultEnded: (id: string) => `Fault ${id} ends.`,
+  fault: (name: string, targets: readonly string[]) =>
+    `${capital(name)} begins${targets.length === 0 ? '' : ` on ${few(targets)}`}.`,
+  faultEnded: (name: string) => `${capital(name)} ends.`,
   clients: {
     failed: 'Clients see requests fail.',
     waiting: 'Clients have been waiting for more than a second.',
@@ -23,14 +23,14 @@ export const story = {
   nodeNew: (node: string) => `${node} has started.`,
   end: 'The load ends.',
   recovery: {
-    restored: (id: string, time: string) => `The service recovered ${time} after ${id} began.`,
-    noOutage: (id: string) => `No outage was measured for ${id}.`,
-    notRestored: (id: string) => `The service was not seen to recover from ${id}.`,
-    unconfirmed: (id: string, time: string) =>
-      `The service may have recovered ${time} after ${id} began. The next fault or the end came too soon to confirm it.`,
-    notMeasured: (id: string) => `The recovery from ${id} could not be measured.`,
-    notConfirmed: (id: string) => `The effect of ${id} was not confirmed.`,
-    badBefore: (id: string) => `The service was already failing before ${id}.`,
+    restored: (name: string, time: string) => `The service recovered ${time} after ${name} began.`,
+    noOutage: (name: string) => `No outage was measured for ${name}.`,
+    notRestored: (name: string) => `The service was not seen to recover from ${name}.`,
+    unconfirmed: (name: string, time: string) =>
+      `The service may have recovered ${time} after ${name} began. The next fault or the end came too soon to confirm it.`,
+    notMeasured: (name: string) => `The recovery from ${name} could not be measured.`,
+    notConfirmed: (name: string) => `The effect of ${name} was not confirmed.`,
+    badBefore: (name: string) => `The service was already failing before ${name}.`,
   },
   /** the parts of the status line */
   status: {

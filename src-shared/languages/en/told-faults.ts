@@ -1,5 +1,5 @@
 /** Each fault as a sentence about the past, for the opening of a result, and as a name inside other sentences. */
-import { listed } from './grammar'
+import { listed, plural } from './grammar'
 import { duration } from './numbers'
 
 /**
@@ -38,6 +38,34 @@ export const toldFaults = {
     on: (noun: string, places: string) => `the ${noun} on ${places}`,
     at: (name: string, ms: number) => `${name} at ${duration(ms)}`,
     byId: (id: string) => `the fault “${id}”`,
+    targetOf: (fault: string) => `the target of ${fault}`,
+  },
+  targets: {
+    roles: {
+      leader: 'the leader',
+      follower: 'a follower',
+      any: 'one node',
+      all: 'every node',
+      minority: 'a minority of the nodes',
+      majority: 'a majority of the nodes',
+      followers: 'the followers',
+      voters: 'the voters',
+      learners: 'the learners',
+    },
+    follower: (number: number) => `follower #${number}`,
+    zone: (zone: string) => `zone ${zone}`,
+    nodes: (count: number) => plural(count, 'node'),
+    someOf: (count: number, group: string) => `${count} of ${group}`,
+    someInZone: (count: number, zone: string) => `${plural(count, 'node')} in zone ${zone}`,
+    replicas: (count: number, service: string) => `${plural(count, 'replica')} of ${service}`,
+    written: (target: string) => `the nodes “${target}”`,
+    link: (from: string, to: string) => `the link from ${from} to ${to}`,
+    between: (one: string, other: string) => `the link between ${one} and ${other}`,
+    linksFrom: (nodes: string) => `the links from ${nodes}`,
+    linksTo: (nodes: string) => `the links to ${nodes}`,
+    linksOf: (nodes: string) => `the links of ${nodes}`,
+    allLinks: 'all links',
+    clientPath: (node: string) => `the clients’ path to ${node}`,
   },
   nouns: {
     crash: 'crash',

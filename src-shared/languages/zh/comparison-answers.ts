@@ -27,10 +27,6 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
     of: (name) => name,
     link: (link) => `${link} 上`,
     named: (name) => `“${name}”`,
-    during: (event) => `${event}期间`,
-    after: (event) => `${event}之后`,
-    duringFault: (id) => `故障“${id}”期间`,
-    afterFault: (id) => `故障“${id}”开始之后`,
     phase: (phase) => (phase === 'faults' ? '故障期间' : `${phase} 阶段`),
   },
   column: (figure, expected) => `${figure}${expected === null ? '' : `（期望${expected}）`}`,
@@ -38,25 +34,10 @@ export const comparisonAnswers: typeof en.comparisonAnswers = {
     `数值为各次运行的中位数。${hasExpectations ? '一次运行达到计划中的全部期望，才算“达标”。' : ''}`,
 
   faults: {
-    targets: { leader: 'leader', follower: '一个 follower', any: '一个节点', all: '所有节点' },
-    link: (from, to) => spaced(`${from}到${to}的流量`),
-    bothWays: (a, b) => spaced(`${a}与${b}之间的流量`),
-    system: '系统',
-    kinds: {
-      crash: (target) => spaced(`${target}宕机`),
-      'power-cut': (target) => spaced(`${target}断电`),
-      pause: (target) => spaced(`${target}被冻结`),
-      partition: (target) => spaced(`${target}被隔断`),
-      latency: (target) => spaced(`${target}变慢`),
-      bandwidth: (target) => spaced(`${target}被限速`),
-      'http-error': (target) => spaced(`${target}出现 HTTP 错误`),
-      'fsync-slow': (target) => spaced(`${target}磁盘变慢`),
-    },
-    other: (target, kind) => spaced(`${target}发生“${kind}”故障`),
-    lasting: (event, time, parameters) =>
-      spaced(`${event}，持续${time}${parameters === '' ? '' : `（${parameters}）`}`),
+    lasting: (fault, time, parameters) =>
+      spaced(`${fault}，持续${time}${parameters === '' ? '' : `（${parameters}）`}`),
     more: (faults) => `之后还有 ${faults} 个故障`,
-    inEachRun: (events) => `每次运行都注入了故障：${events.join('；')}。`,
+    inEachRun: (faults) => `每次运行都注入了故障：${faults.join('；')}。`,
   },
 
   held: (held, of, rival, rivalHeld, rivalOf, among) =>

@@ -1,6 +1,6 @@
 /** The sentences about the events of a run, for the live log, the terminal and the report's log. */
 import type * as en from '../en/events'
-import { listed } from './grammar'
+import { leading, listed } from './grammar'
 
 interface Members {
   voters: readonly string[]
@@ -74,16 +74,16 @@ export const events: typeof en.events = {
     changes: (node, index) => `${node} 写入增量快照，截至日志 ${index}。`,
   },
   fault: {
-    planned: (what, targets) => `${what} 到达注入时机${on(targets)}`,
-    requested: (what, targets) => `${what} 开始注入${on(targets)}`,
-    acknowledged: (what, targets) => `${what} 已生效${on(targets)}`,
-    observed: (what, targets) => `${what} 的影响已确认${on(targets)}`,
-    'undo-requested': (what) => `${what} 开始撤销`,
-    undone: (what) => `${what} 已撤销`,
-    'observed-gone': (what) => `${what} 的影响已消失`,
-    failed: (what, targets) => `${what} 失败${on(targets)}`,
+    planned: (what, targets) => `${leading(what)}到达注入时机${on(targets)}`,
+    requested: (what, targets) => `${leading(what)}开始注入${on(targets)}`,
+    acknowledged: (what, targets) => `${leading(what)}已生效${on(targets)}`,
+    observed: (what, targets) => `${leading(what)}的影响已确认${on(targets)}`,
+    'undo-requested': (what) => `${leading(what)}开始撤销`,
+    undone: (what) => `${leading(what)}已撤销`,
+    'observed-gone': (what) => `${leading(what)}的影响已消失`,
+    failed: (what, targets) => `${leading(what)}未能执行${on(targets)}`,
   },
-  measured: (what, size) => `${what} 实测强度：${size}`,
+  measured: (what, size) => `${leading(what)}的实测强度：${size}`,
   notMeasured: '未测量',
   size: (what, size, n) => `${what}，${size}（n = ${n}）`,
   withDetail: (sentence, detail) => `${sentence}${detail === null ? '' : `（${detail.replace(/[.。]$/, '')}）`}。`,

@@ -1,13 +1,14 @@
 /** What the terminal shows while a run is in progress. */
 import type * as en from '../en/story'
+import { spaced } from './grammar'
 
 const few = (names: readonly string[]): string =>
   names.length > 5 ? `${names.slice(0, 4).join('、')} 等 ${names.length} 处` : names.join('、')
 
 export const story: typeof en.story = {
   start: (nodes, leader) => `开始向 ${nodes} 个节点施加负载${leader === null ? '' : `，leader 是 ${leader}`}。`,
-  fault: (id, kind, targets) => `注入故障 ${id}：${kind}${targets.length === 0 ? '' : `，作用于 ${few(targets)}`}。`,
-  faultEnded: (id) => `故障 ${id} 结束。`,
+  fault: (name, targets) => `注入故障：${name}${targets.length === 0 ? '' : `，作用于 ${few(targets)}`}。`,
+  faultEnded: (name) => `${name}结束。`,
   clients: {
     failed: '客户端出现请求失败。',
     waiting: '客户端有请求等待超过 1 秒。',
@@ -20,13 +21,14 @@ export const story: typeof en.story = {
   nodeNew: (node) => `${node} 已启动。`,
   end: '负载结束。',
   recovery: {
-    restored: (id, time) => `${id} 开始后 ${time}，服务恢复。`,
-    noOutage: (id) => `${id} 期间没有测到服务中断。`,
-    notRestored: (id) => `${id} 之后，没有观察到服务恢复。`,
-    unconfirmed: (id, time) => `服务可能在 ${id} 开始 ${time} 后恢复了，但下一个故障或运行结束来得太早，无法确认。`,
-    notMeasured: (id) => `无法测出 ${id} 之后的恢复时间。`,
-    notConfirmed: (id) => `未能确认 ${id} 已生效。`,
-    badBefore: (id) => `${id} 开始之前，服务就已异常。`,
+    restored: (name, time) => `${name}开始后 ${time}，服务恢复。`,
+    noOutage: (name) => `${name}期间没有测到服务中断。`,
+    notRestored: (name) => `${name}之后，没有观察到服务恢复。`,
+    unconfirmed: (name, time) =>
+      `服务可能在${spaced(name)}开始 ${time} 后恢复了，但下一个故障或运行结束来得太早，无法确认。`,
+    notMeasured: (name) => `无法测出${spaced(name)}之后的恢复时间。`,
+    notConfirmed: (name) => `未能确认${spaced(name)}已生效。`,
+    badBefore: (name) => `${name}开始之前，服务就已异常。`,
   },
   status: {
     leader: (node, term) => `leader ${node}，任期 ${term}`,

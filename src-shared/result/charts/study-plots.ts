@@ -62,7 +62,7 @@ function drawable(spread: Spread | null): { median: number; ends: number[] } | n
 const rangeLine = (series: number, places: readonly PlotPoint[]): Mark => ({ kind: 'line', series, points: places })
 
 /** The figure against its price, with a point for each configuration. */
-export function tradeOffPlot({ configurations }: FigureResult): Plot | null {
+export function tradeOffPlot({ configurations, faults = [] }: FigureResult): Plot | null {
   const points = configurations.flatMap((one, series) => {
     const [x, y] = [drawable(one.against), drawable(one.figure)]
     return x && y ? [{ ...one, x, y, series }] : []
@@ -70,12 +70,12 @@ export function tradeOffPlot({ configurations }: FigureResult): Plot | null {
   if (points.length < 2) return null
   const [figure, against] = [points[0]!.figure!, points[0]!.against!]
   const x = axisOf(
-    expectationLabel(against),
+    expectationLabel(against, faults),
     against.metric,
     points.flatMap((one) => one.x.ends),
   )
   const y = axisOf(
-    expectationLabel(figure),
+    expectationLabel(figure, faults),
     figure.metric,
     points.flatMap((one) => one.y.ends),
   )
@@ -143,7 +143,7 @@ export function valuesPlot(
 }
 
 /** The figure for the combinations of two varied values. */
-export function figureGrid({ configurations, by }: FigureResult): Plot | null {
+export function figureGrid({ configurations, by, faults = [] }: FigureResult): Plot | null {
   const figure = configurations.find((one) => one.figure)?.figure
   const cells = configurations.map(({ name, settings, trials, held, expectations, figure: own }) => ({
     name,
@@ -153,7 +153,7 @@ export function figureGrid({ configurations, by }: FigureResult): Plot | null {
     note: expectations.length > 0 ? say.grid.held(held, trials) : `n = ${trials}`,
   }))
   const plot = figure && gridPlot(cells, shortPath)
-  return plot ? { ...plot, title: say.grid.title(expectationLabel(figure)), caption: say.grid.caption } : null
+  return plot ? { ...plot, title: say.grid.title(expectationLabel(figure, faults)), caption: say.grid.caption } : null
 }
 
 /** All configurations on one time axis. */

@@ -23,7 +23,7 @@ import {
 import { type RunFacts, sumRequests } from '../facts/facts'
 import { type BadGroup, type FaultFacts, overlapping } from '../facts/faults'
 import { lineOf } from '../words/events'
-import { faultInWords } from '../words/fault-name'
+import { faultText } from '../words/fault-name'
 import { reasonText, whyNoLogs } from '../words/logs'
 import { count, moment } from '../words/numbers'
 import { waitClause } from '../words/waits'
@@ -63,10 +63,14 @@ export function course(model: ReportModel, { faults }: RunFacts): Section | null
     [
       ...all.filter((story) => worst.includes(story)).flatMap((story) => told(story, all, model)),
       all.length > worst.length && note(say.more(all.length - worst.length)),
-      ...unconfirmed.slice(0, FAULTS_MAX).map((id) => paragraph(say.unconfirmed(nameOf(id, model)))),
+      ...unconfirmed.slice(0, FAULTS_MAX).map((id) => paragraph(say.unconfirmed(faultText(id, model.report.faults)))),
       all.length > 0 && note(grammar.sentences([say.note, ...(noLogs === null ? [] : [noLogs])])),
     ],
-    { summary: worst[0] ? summaryOf(worst[0], all.length, model) : say.unconfirmed(nameOf(unconfirmed[0]!, model)) },
+    {
+      summary: worst[0]
+        ? summaryOf(worst[0], all.length, model)
+        : say.unconfirmed(faultText(unconfirmed[0]!, model.report.faults)),
+    },
   )
 }
 
@@ -115,13 +119,13 @@ function summaryOf(story: Story, faults: number, model: ReportModel): RichText {
   if (bad === null || (bad.length === 0 && earlier.length > 0)) return say.withoutCounts(faults)
   if (bad.length === 0) return say.harmless
   const [proof] = proofOf(story, model)
-  return [say.summary(nameOf(fault, model), sumRequests(bad)), ...(proof ? [' · ', ...proof] : [])]
+  return [say.summary(faultText(fault, model.report.faults), sumRequests(bad)), ...(proof ? [' · ', ...proof] : [])]
 }
 
 function told(story: Story, all: readonly Story[], model: ReportModel): Block[] {
   const { fault, facts, bad, earlier, lines } = story
   const { result } = facts
-  const alone = translated(faultInWords(fault, [result])) // its time follows, and tells it from its like
+  const alone = faultText(fault, [result]) // its time follows, and tells it from its like
   const name = facts.size ? grammar.noted(alone, facts.size) : alone
   const others = overlapping(story, all)
   const [commonest] = largestFirst(bad ?? [], ({ reason }) => reason)
@@ -130,7 +134,7 @@ function told(story: Story, all: readonly Story[], model: ReportModel): Block[] 
     ...earlier.slice(0, REASONS_MAX).map((one) => [say.earlier(one.op, one.requests), reasonOf(one)]),
   ]
   const sentences = [
-    ...(others.length > 0 ? [say.together(others.map((one) => nameOf(one.fault, model)))] : []),
+    ...(others.length > 0 ? [say.together(others.map((one) => faultText(one.fault, model.report.faults)))] : []),
     ...(result.good_before === undefined ? [] : [say.badBefore]),
     ...(bad === null || (bad.length === 0 && earlier.length > 0) ? [] : [harmOf(bad)]),
     ...facts.links
@@ -154,8 +158,6 @@ function told(story: Story, all: readonly Story[], model: ReportModel): Block[] 
     ),
   ]
 }
-
-const nameOf = (id: string, { report }: ReportModel): string => translated(faultInWords(id, report.faults))
 
 function harmOf(bad: BadGroup[]): string {
   const names = largestFirst(bad, ({ op }) => op).map((own) => grammar.noted(own[0]!.op, count(sumRequests(own))))

@@ -25,7 +25,7 @@ import { atPrecision, recoveryOf } from '../facts/recovery'
 import { atLeastText, keyFigures } from '../outcome'
 import { logLines } from '../words/events'
 import { count, duration, moment, NONE } from '../words/numbers'
-import { faultInWords } from '../words/fault-name'
+import { faultText } from '../words/fault-name'
 import { sizeText } from '../words/size'
 
 const say = words.faults
@@ -53,7 +53,7 @@ export function faults(model: ReportModel): Section | null {
 function strayFailures({ id, effective_ms, stray_failures: strays }: FaultResult, report: Report): Block | null {
   if (strays === undefined) return null
   const [first, last] = [strays.first_ms, strays.last_ms].map((atMs) => duration(Math.round(atMs - effective_ms!)))
-  return paragraph(say.strays(translated(faultInWords(id, report.faults)), strays.requests, first!, last!))
+  return paragraph(say.strays(faultText(id, report.faults), strays.requests, first!, last!))
 }
 
 function recoveryTable(report: Report): Table {

@@ -17,7 +17,7 @@ import {
   table,
   type RichText,
 } from '../document'
-import { faultInSentence } from '../words/fault-name'
+import { faultTextInSentence } from '../words/fault-name'
 import { count, duration, NONE, PERCENT } from '../words/numbers'
 import { realEndSentences } from '../words/real-ends'
 
@@ -75,7 +75,7 @@ function wholeErrors({ impact = [], faults }: Report): Block[] {
 
 /** Returns what a sentence calls the fault of a period; null = the baseline. */
 export const periodInSentence = (fault: string | null, faults: Report['faults']): string =>
-  fault === null ? say.noFault : translated(faultInSentence(fault, faults))
+  fault === null ? say.noFault : faultTextInSentence(fault, faults)
 
 export const periodName = ({ fault }: Pick<Period, 'fault'>): Inline =>
   fault === null ? say.noFault : { kind: 'fault', id: fault }

@@ -4,12 +4,12 @@ import { translated } from '../../languages/translated'
 import { closingsOf } from '../../run/figures/interventions'
 import type { Report } from '../../run/report'
 import { type Block, paragraph, warning } from '../document'
-import { faultInSentence } from '../words/fault-name'
+import { faultTextInSentence } from '../words/fault-name'
 
 const say = texts.interventions
 
 export function interventionBlocks(report: Report): Block[] {
-  const named = (id: string): string => translated(faultInSentence(id, report.faults))
+  const named = (id: string): string => faultTextInSentence(id, report.faults)
   const { forced_stops: forced = [], skipped_stops: skipped = [] } = report
   const alike = Map.groupBy(forced, ({ fault, reason, stop_signal: signal }) => `${fault} ${reason} ${signal}`)
   const kills = Array.from(alike.values(), (own) => {
@@ -25,6 +25,6 @@ export function interventionBlocks(report: Report): Block[] {
   return [
     ...(failovers.length > 0 ? [warning(texts.containerLinks.replicas.failedOver(faults!.map(named), links!))] : []),
     ...[...kills, ...skipped.map(({ fault, nodes }) => say.skipped(named(fault), nodes))].map((text) => warning(text)),
-    ...closingsOf(report, (id) => faultInSentence(id, report.faults)).map((closing) => paragraph(translated(closing))),
+    ...closingsOf(report, named).map((closing) => paragraph(translated(closing))),
   ]
 }

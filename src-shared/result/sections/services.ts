@@ -1,10 +1,9 @@
 /** What each service did after each fault, in sentences. */
 import { grammar, texts } from '../../languages'
-import { translated } from '../../languages/translated'
 import { rankOf, type ServiceFact, type ServiceFacts } from '../../run/figures/service-facts'
 import { ranElsewhere, type Report, type ReportModel } from '../../run/report'
 import { type Block, code, list, note, paragraph, type Section, section, strong, type RichText } from '../document'
-import { faultInSentence } from '../words/fault-name'
+import { faultTextInSentence } from '../words/fault-name'
 import { count, seconds } from '../words/numbers'
 
 const say = texts.serviceFacts
@@ -33,7 +32,7 @@ export function serviceFacts({ report }: ReportModel): Section | null {
 }
 
 function blocksOfGroup({ faults, from_ms, facts }: ServiceFacts, report: Report): Block[] {
-  const names = faults.map((id) => translated(faultInSentence(id, report.faults)))
+  const names = faults.map((id) => faultTextInSentence(id, report.faults))
   return [
     paragraph(strong(names.length === 0 ? say.withoutFault : say.after(names, timeText(from_ms)))),
     facts.length === 0 ? paragraph(say.nothing) : list(facts.slice(0, FACTS_MAX).map(factText)),

@@ -136,7 +136,7 @@ function stoppedBy({ stopped_by: by }: Report): string | null {
 export function expectations({ report, hypothesis, drill }: ReportModel): Section | null {
   if (drill) return null
   const rows = report.expectations.map((one): Cell[] => [
-    expectationLabel(one),
+    expectationLabel(one, report.faults),
     one.expected,
     observedText(one, report),
     resultOf(one),

@@ -8,7 +8,8 @@ import type { RepeatedExpectation } from '../../run/studies/repeat'
 import type { ComparedConfiguration, FigureResult, MeasuredVariant, Spread } from '../../run/studies/run-comparison'
 import { plainLimit } from '../opening/expectations'
 import { expectationLabel } from '../outcome'
-import { brokenText, figureName, plannedInWords } from '../words/figure-names'
+import { faultText } from '../words/fault-name'
+import { brokenText, figureName } from '../words/figure-names'
 import { figureText, medianText } from '../words/spread'
 import type { StudyHeadline } from './first-page'
 import { cheaperRivalOf, hasBeatenAll, isFit, variedTestPaths } from './winner-rules'
@@ -120,24 +121,24 @@ function winnerOf(result: FigureResult, ranking: readonly ComparedConfiguration[
 
 function adviceFor(
   { name, settings }: MeasuredVariant,
-  { missing, unfelt = [], faults: planned }: FigureResult,
+  { missing, unfelt = [], faults: planned = [] }: FigureResult,
 ): string {
   if (missing.length > 0) return next.addMissing(name)
   if (unfelt.length > 0)
     return next.aim(
       name,
-      unfelt.flatMap(({ faults }) => faults.map((id) => plannedInWords(id, planned))),
+      unfelt.flatMap(({ faults }) => faults.map((id) => faultText(id, planned))),
     )
   return Object.keys(settings).length === 0 ? next.keep(name) : next.use(name)
 }
 
 /** Names the situations that a comparison of timeouts needs, but did not test. */
-const gapsOf = ({ missing, unfelt = [], faults: planned }: FigureResult): string[] => [
+const gapsOf = ({ missing, unfelt = [], faults: planned = [] }: FigureResult): string[] => [
   ...(missing.length > 0 ? [say.untested(missing.map(({ situation }) => situation))] : []),
   ...unfelt.map(({ situation, faults }) =>
     say.unfelt(
       situation,
-      faults.map((id) => plannedInWords(id, planned)),
+      faults.map((id) => faultText(id, planned)),
     ),
   ),
 ]

@@ -24,6 +24,7 @@ import {
 } from '../document'
 import { plainLimit, plainName } from '../opening/expectations'
 import { expectationLabel, observedText } from '../outcome'
+import { faultInWords, type NamedFault } from '../words/fault-name'
 import { duration } from '../words/numbers'
 import { failedPercentileText } from '../words/times'
 import { exampleOf, type RepeatModel, runsPlot } from './repeat'
@@ -61,10 +62,12 @@ type Wording = (one: GatedExpectation) => [name: string, limit: string]
 
 /** for annotations and test cases, which stand beside the plan */
 const asWritten: Wording = (one) => [expectationLabel(one), one.expected]
-const plainly: Wording = (one) => [
-  texts.opening.expectations.heading(translated(plainName(one, one.fault))),
-  translated(plainLimit(one)),
-]
+const plainly =
+  (faults: readonly NamedFault[]): Wording =>
+  (one) => [
+    texts.opening.expectations.heading(translated(plainName(one, one.fault && faultInWords(one.fault, faults)))),
+    translated(plainLimit(one)),
+  ]
 
 /** Returns why a plan did not pass; empty if it did. */
 export function reasonsOf(plan: GatedPlan, wording = asWritten): Remark[] {
@@ -77,10 +80,10 @@ export function reasonsOf(plan: GatedPlan, wording = asWritten): Remark[] {
 }
 
 /** Returns what was not compared with a baseline, also for a plan that passed. */
-export function omissionsOf({ not_compared, expectations }: GatedPlan): Remark[] {
+export function omissionsOf({ not_compared, expectations }: GatedPlan, faults?: readonly NamedFault[]): Remark[] {
   if (not_compared !== null) return [{ expectation: null, text: say.notCompared[not_compared] }]
   return expectations.flatMap((one, i) =>
-    one.not_compared ? [{ expectation: i, text: say.notCompared.expectation(expectationLabel(one)) }] : [],
+    one.not_compared ? [{ expectation: i, text: say.notCompared.expectation(expectationLabel(one, faults)) }] : [],
   )
 }
 
@@ -140,6 +143,9 @@ function rangeText(one: GatedExpectation): string | null {
   )
 }
 
+const faultsOf = ({ repeat }: GatedPlan, models: readonly RepeatModel[]): NamedFault[] =>
+  models.find(({ result }) => result.repeat === repeat)?.result.faults ?? []
+
 const VERDICTS = { passed: 'HELD', failed: 'NOT_HELD', open: undefined } as const
 
 /** Returns the sentences, the picture and the advice about the plan that decides a gate. */
@@ -157,7 +163,7 @@ function openingOf(
   // The summary has the blind spots, which the account of a run would repeat.
   const account =
     (plan?.blind_spots && answer === 'passed' ? undefined : example?.account) ??
-    (plan && reasonsOf(plan, plainly)[0]?.text)
+    (plan && reasonsOf(plan, plainly(faultsOf(plan, models)))[0]?.text)
   const isWorse = plan?.expectations.some(({ baseline }) => baseline?.answer === 'worse')
   const ifPassed = translated(blindSpotAdvice(joinBlindSpots(plans)) ?? next.gatePassed)
   const step = example?.advice ?? (answer === 'passed' ? ifPassed : isWorse ? next.regression : next.gateOpen)
@@ -179,11 +185,13 @@ export function describeGate(gate: Gate, models: readonly RepeatModel[] = []): D
     colored(plan.answer),
     translated(plan.title),
     repeatWords.metIn(plan.held, plan.not_held, plan.of),
-    grammar.sentences(reasonsOf(plan, plainly).map(({ text }) => text)) ||
+    grammar.sentences(reasonsOf(plan, plainly(faultsOf(plan, models))).map(({ text }) => text)) ||
       (plan.held === plan.of ? say.allMet : say.mostHeld),
   ])
   const omissions = plans.flatMap((plan) =>
-    omissionsOf(plan).map(({ text }) => warning(texts.grammar.labelled(translated(plan.title), text))),
+    omissionsOf(plan, faultsOf(plan, models)).map(({ text }) =>
+      warning(texts.grammar.labelled(translated(plan.title), text)),
+    ),
   )
   const values = plans.flatMap(({ title, expectations }) =>
     expectations.map((one): Cell[] => [

@@ -38,9 +38,10 @@ export function repeatOf({ repeat, title, started, end, seeds, failure }: Header
   const expectations = expectationsOf(counted)
   const unusable = counted.find((report) => !isUsable(report))
   const verdict = verdictOfAll(tally)
+  const faults = faultsOf(reports)
   const misses = expectations
     .filter(({ missed }) => missed > 0)
-    .map((one) => say.missed(expectationName(one), one.missed))
+    .map((one) => say.missed(expectationName(one, faults), one.missed))
   const blindSpots = joinBlindSpots(counted.filter(isUsable))
   const { sha256 } = reports[0]!.plan
   return {
@@ -60,9 +61,17 @@ export function repeatOf({ repeat, title, started, end, seeds, failure }: Header
     runs: reports
       .toSorted((a, b) => placeOf(a, ids) - placeOf(b, ids))
       .map((report) => runOf(report, ids.has(report.run))),
+    faults,
     expectations,
   }
 }
+
+/** The leader is another node in each run, so the targets of one run don't describe the others. */
+const faultsOf = (reports: readonly Report[]): Repeat['faults'] =>
+  reports[0]!.faults.map(({ id, fault, targets }) => {
+    const isSame = reports.every(({ faults }) => `${faults.find((one) => one.id === id)?.targets}` === `${targets}`)
+    return { id, fault, targets: isSame ? targets : [] }
+  })
 
 function runOf(report: Report, counts: boolean): RepeatedRun {
   const { run, end, stopped_by, verdict, valid, plan, expectations } = report

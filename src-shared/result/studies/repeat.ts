@@ -186,7 +186,7 @@ function percent(round: (value: number) => number, ratio: number): string {
   return `${round(100 * steps * ratio) / steps}${PERCENT}`
 }
 
-function expectationTable({ expectations }: Repeat): Table {
+function expectationTable({ expectations, faults }: Repeat): Table {
   const { expectation, expected, held, median, range, worst } = say.columns
   return table(
     'expectations',
@@ -194,7 +194,7 @@ function expectationTable({ expectations }: Repeat): Table {
     expectations.map((one): Cell[] => {
       const tone: Tone = one.missed > 0 ? 'bad' : one.held === one.of ? 'good' : 'open'
       return [
-        expectationLabel(one),
+        expectationLabel(one, faults),
         one.expected,
         { kind: 'tone', tone, text: say.metIn(one.held, one.missed, one.of) },
         valueText(one, one.median),

@@ -6,7 +6,7 @@ import type { DrillEntry } from '../../run/drills/drill'
 import type { Calibration, EventDetails, RunEventKind } from '../../run/records/event'
 import type { Timeline } from '../../run/timeline'
 import { alertMessage, windowOf } from './alert-text'
-import { faultName } from './fault-name'
+import { nameAndRest } from './fault-name'
 import { count, rate } from './numbers'
 import { sizeMessage } from './size'
 import { endOfWarmUp, loweredLoad } from './warm-up'
@@ -161,12 +161,12 @@ function roleSentence({ node, role, term, leader, poll }: Of<'role'>): Message |
 }
 
 function faultSentence(event: Of<'fault'>): Message {
-  const { id, fault, stage, targets, size } = event
-  const name = faultName(id, fault)
+  const { stage, size } = event
+  const [name, rest] = nameAndRest(event)
   const sentence =
     stage === 'measured'
       ? say.measured(name, size ? say.size(size.what, sizeMessage(size), size.n) : say.notMeasured)
-      : say.fault[stage](name, targets)
+      : say.fault[stage](name, rest)
   return say.withDetail(sentence, event.detail || null)
 }
 

@@ -6,7 +6,7 @@ import type { Text } from '../../languages/text'
 import type { Tally } from '../../vocabulary/studies'
 import type { WithBlindSpots } from '../blind-spots'
 import { countedVerdict, hasViolation, isDisturbed, type RunStatus } from '../evidence'
-import type { ExpectationResult, Report, RunEnd, Verdict } from '../report'
+import type { ExpectationResult, FaultResult, Report, RunEnd, Verdict } from '../report'
 import type { RunFigures } from '../run-summary'
 
 /** What decides whether a run counts. */
@@ -120,5 +120,7 @@ export interface Repeat extends Tally, WithBlindSpots {
   share: { low: number; high: number } | null
   /** those that did not hold first, those that don't count last */
   runs: RepeatedRun[]
+  /** `targets` is empty unless all runs had the same */
+  faults: Pick<FaultResult, 'id' | 'fault' | 'targets'>[]
   expectations: RepeatedExpectation[]
 }

@@ -27,7 +27,7 @@ describe('the engine is killed', () => {
   it('while it undoes a fault: nothing is left', async () => {
     const mid = await midRun(sandbox, slowPlan(20, '0s', '4s'))
     holdUpCalls()
-    await until('the undo has begun', () => mid.going.stderr().includes('Ending fault-1'))
+    await until('the undo has begun', () => mid.going.stderr().includes('Ending the delay'))
     mid.going.child.kill('SIGKILL')
     await expectGone(sandbox, mid)
     const stages = await stagesOf(sandbox)

@@ -38,7 +38,9 @@ describe('run', () => {
     const file = sandbox.file('plan.yaml', PLAN)
     const out = join(sandbox.dir, 'out')
     const ended = await sandbox.run('run', file, '--out', out, '--json')
-    expect(ended.stderr, 'the story').toMatch(/The load starts on 5 nodes[^]*Fault crash-1 begins[^]*is the new leader/)
+    expect(ended.stderr, 'the story').toMatch(
+      /The load starts on 5 nodes[^]*The crash of n\d begins[^]*is the new leader/,
+    )
     expect(ended.stderr, 'the log needs --verbose').not.toMatch(/\(pid \d+\)|PreVote/)
     const report = JSON.parse(ended.stdout) as Report
     expect(report).toMatchObject({ end: 'COMPLETED', verdict: 'HELD', lost_writes: 0, linearizable: { verdict: 'ok' } })

@@ -73,10 +73,10 @@ it('a leader crash has a start, the fault, what clients noticed, the new leader 
     ),
   ).toEqual([
     'The load starts on 3 nodes. n1 is the leader.',
-    'Fault crash-1 begins: crash on n1.',
+    'The crash of n1 begins.',
     'Clients see requests fail.',
     'n2 is the new leader.',
-    'Fault crash-1 ends.',
+    'The crash of n1 ends.',
     'n1 is running again.',
     'The load ends.',
   ])
@@ -119,18 +119,36 @@ it.each<EventDetails>([
 ])('trouble is told, once: $kind', (event) => expect(afterStart(event, event)).toHaveLength(1))
 
 describe('the recovery is that of the result', () => {
-  const judged = { id: 'crash-1', effective_ms: 6_000, onset_ms: 6_010, restored_ms: 6_260, censored_at_ms: null }
+  const judged = {
+    id: 'crash-1',
+    fault: 'crash',
+    targets: ['n1'],
+    effective_ms: 6_000,
+    onset_ms: 6_010,
+    restored_ms: 6_260,
+    censored_at_ms: null,
+  }
 
   it.each<[Partial<FaultResult>, string[]]>([
-    [{}, ['The service recovered 260 ms after crash-1 began.']],
-    [{ onset_ms: null, restored_ms: null }, ['No outage was measured for crash-1.']],
-    [{ restored_ms: null, censored_at_ms: 9_000 }, ['The service was not seen to recover from crash-1.']],
+    [{}, ['The service recovered 260 ms after the crash of n1 began.']],
+    [{ onset_ms: null, restored_ms: null }, ['No outage was measured for the crash of n1.']],
+    [{ restored_ms: null, censored_at_ms: 9_000 }, ['The service was not seen to recover from the crash of n1.']],
     [
       { onset_ms: null, restored_ms: null, censored_at_ms: 6_100 },
-      ['The recovery from crash-1 could not be measured.'],
+      ['The recovery from the crash of n1 could not be measured.'],
     ],
-    [{ onset_ms: null, restored_ms: null, not_shown: 'it hit nothing' }, ['The effect of crash-1 was not confirmed.']],
-    [{ onset_ms: null, restored_ms: null, good_before: 0.2 }, ['The service was already failing before crash-1.']],
+    [
+      { onset_ms: null, restored_ms: null, not_shown: 'it hit nothing' },
+      ['The effect of the crash of n1 was not confirmed.'],
+    ],
+    [
+      { onset_ms: null, restored_ms: null, good_before: 0.2 },
+      ['The service was already failing before the crash of n1.'],
+    ],
+    [
+      { not_shown: 'Not exercised: no call came', unexercised: true },
+      ['The crash of n1 was not exercised (no call came).'],
+    ],
     [{ effective_ms: null }, []],
   ])('%j', (changes, lines) => {
     expect(recoveryLines({ faults: [{ ...judged, ...changes }] } as Report)).toEqual(lines)

@@ -37,7 +37,7 @@ describe('a fault without an observed effect', () => {
     const model = judged(events)
     expect(model.report).toMatchObject({ verdict: 'INCONCLUSIVE', faults: [{ id: 'a', not_shown: why }] })
     expect(renderHtml(model)).toMatch(
-      /1 of 1 expectation was met, but the crash( of n1| of leader)? has no confirmed effect/,
+      /1 of 1 expectation was met, but the crash( of n1| of the leader)? has no confirmed effect/,
     )
     expect(renderHtml(model)).toContain(`has no confirmed effect (${why}).`)
   })

@@ -110,7 +110,7 @@ describe('the log', () => {
       'n1 is elected leader of term 1.',
       'Load begins.',
       'Phase warmup begins.',
-      'crash-1 took effect on n1.',
+      'The crash of n1 took effect.',
       'n1 was killed (SIGKILL).',
       'n2 checks whether it could win term 2 (PreVote).',
       'n3 follows n2 in term 2.',
@@ -129,9 +129,9 @@ describe('the log', () => {
       ({ atMs }) => atMs > 17_000,
     )
     expect(log.map(({ atMs, text }) => [atMs, text])).toEqual([
-      [17_010, 'a (crash) took effect on n1 (confirmed after 1.49 s).'],
+      [17_010, 'The crash of n1 took effect (confirmed after 1.49 s).'],
       [17_300, 'n2 is elected leader of term 2.'],
-      [20_000, 'a (crash) has ended.'],
+      [20_000, 'The crash of n1 has ended.'],
     ])
   })
 

@@ -67,10 +67,12 @@ describe('configurations of a plan', () => {
       next: 'Use readTimeout 300ms. In a plan, write:',
       pasted: 'load:\n  client:\n    readTimeout: 300ms',
     })
-    expect(page.story).toMatch(/^In each run, every node was slow for 2 s \(.*\) and the leader was frozen for 2 s\./)
+    expect(page.story).toMatch(
+      /^Each run included the delay on every node \(2 s, .*\) and the freeze of the leader \(2 s\)\./,
+    )
     expect(page.story).toContain('Not tested: other faults, loads and values.')
     expect(page.story).toContain(
-      'The longest response time after the leader was frozen was 300 ms with readTimeout 300ms, and 3 s with',
+      'The longest response time after the freeze of the leader began was 300 ms with readTimeout 300ms, and 3 s with',
     )
     const pasted = parsePlan(`faultline: 1\ntitle: T\n${page.pasted}\n`, noDescriptions).plan!
     expect(timeoutOf(pasted)).toBe(300)
@@ -167,7 +169,7 @@ describe('configurations of a plan', () => {
         'Configuration',
         'Held',
         'Longest response time',
-        'Longest response time after the leader was frozen (expected at most 1 s)',
+        'Longest response time after the freeze of the leader began (expected at most 1 s)',
       ],
       ['readTimeout 300ms', '6 of 6', '300 ms', '✓ 300 ms'],
       ['readTimeout 3s', '0 of 3', '3 s', '✕ 3 s'],
@@ -391,7 +393,7 @@ describe('stored results', () => {
       sentence: expect.stringMatching(
         /^A \(readTimeout 3s\): NOT HELD; B \(readTimeout 300ms\): HELD\. One run each is no statistical proof/,
       ),
-      story: expect.stringContaining('the leader was frozen'),
+      story: expect.stringContaining('the freeze of the leader'),
       next: expect.stringContaining('--repeat 6'),
     })
   })

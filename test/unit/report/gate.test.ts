@@ -216,7 +216,7 @@ describe('what was not compared', () => {
     const plans = [gatePlan('plan.yaml', model.result, given)]
     const gate = { answer: plans[0]!.answer, summary: gateSummary(plans), seconds: 1, plans }
     expect(gate).toMatchObject({ answer: 'passed', summary: `The plan passed. ${summary}` })
-    expect(markdownOf(describeGate(gate))).toContain(reason)
+    expect(markdownOf(describeGate(gate, [model]))).toContain(reason.replace('of crash-1', 'after the crash of n2'))
     expect(renderGateJunit(plans, [model])).toContain(reason)
     const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     vi.stubEnv('GITHUB_ACTIONS', 'true')
@@ -274,8 +274,8 @@ describe('a gate of two plans', () => {
   })
 
   it('names the plan that failed first, and gives the reason', () => {
-    expect(markdownOf(describeGate(gate))).toMatch(
-      /^# Gate\n[^]*## ✕ FAILED\n\n\*\*Leader crash failed\. Time to recover[^]*\| ✕ failed \| Leader crash \| 5 of 5 \| Time to recover after crash-1 began is worse/,
+    expect(markdownOf(describeGate(gate, models))).toMatch(
+      /^# Gate\n[^]*## ✕ FAILED\n\n\*\*Leader crash failed\. Time to recover[^]*\| ✕ failed \| Leader crash \| 5 of 5 \| Time to recover after the crash of n2 began is worse/,
     )
   })
 

@@ -6,6 +6,7 @@
  */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
+import { plannedFaultsOf } from '@shared/plan/faults/planned'
 import { expectedRuns, type RunConfiguration, SCANNED, type Search } from '@shared/plan/variants/run-comparison'
 import { valueBetween } from '@shared/plan/variants/scale'
 import { expectationName } from '@shared/result/outcome'
@@ -175,12 +176,9 @@ function resultOf(search: Search, bounds: Bounds, soFar: StudyRuns, header: Stud
   const those = (outcome: Point['outcome']): Point[] =>
     points.filter((point) => point.outcome === outcome).toSorted((a, b) => a.value - b.value)
   const missedAt = (point: Point): Message[] => {
-    const missed = tried.get(point)!.expectations.filter((one) => one.missed > 0)
-    return [
-      missed.length > 0
-        ? say.missed(configurationName(point), missed.map(expectationName))
-        : say.guarded(configurationName(point)),
-    ]
+    const faults = plannedFaultsOf(point.configuration.plan)
+    const missed = tried.get(point)!.expectations.flatMap((one) => (one.missed > 0 ? expectationName(one, faults) : []))
+    return [missed.length > 0 ? say.missed(configurationName(point), missed) : say.guarded(configurationName(point))]
   }
   const [least, most] = search.between
     .toSorted((a, b) => a - b)

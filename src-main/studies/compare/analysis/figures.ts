@@ -13,6 +13,7 @@ import { missingSituations } from '@shared/plan/variants/timeout-costs'
 import { expectationName } from '@shared/result/outcome'
 import { closestOf, unmetOf, variesFaults } from '@shared/result/studies/figure-answer'
 import { cheaperRivalOf, hasBeatenAll, isFitBy, variedTestPaths } from '@shared/result/studies/winner-rules'
+import { faultInWords, type NamedFault } from '@shared/result/words/fault-name'
 import { figureText, spreadText } from '@shared/result/words/spread'
 import { hasViolation, isMost } from '@shared/run/evidence'
 import type { ComparedConfiguration, FigureResult, RankedPair } from '@shared/run/studies/run-comparison'
@@ -139,18 +140,19 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
   const unfelt = isComplete ? unfeltSituations(comparison.configurations, series) : []
   const varied = variedTestPaths(configurations)
   const isEnough = missing.length + unfelt.length + varied.length === 0
+  const { plan } = (ranking[0] ?? all[0]!).configuration
+  const planned = plannedFaultsOf(plan)
   const answer = !isComplete
     ? open(ranking[0] ? say.ahead(ranking[0].name) : say.nothingYet)
     : invalid.length > 0
       ? open(say.invalid)
       : answerOf(ranking, duels, configurations, comparison, isEnough)
-  const { plan } = (ranking[0] ?? all[0]!).configuration
   return {
     ...header,
     ...blindSpotsOfStudy(soFar),
     valid: invalid.length === 0,
     invalid,
-    faults: plannedFaultsOf(plan),
+    faults: planned,
     warnings: variesFaults(comparison) ? [say.otherFaults] : [],
     by: by!.metric,
     against: against!.metric,
@@ -166,7 +168,12 @@ function resultOf(comparison: FigureComparison, soFar: StudyRuns, header: StudyH
         ...answer.sentences,
         ...(varied.length > 0 ? [say.otherTests(varied)] : []),
         ...missing.map(({ situation, unjudged }) => say.missing(situation, unjudged)),
-        ...unfelt.map(({ situation, faults }) => say.unfelt(situation, faults)),
+        ...unfelt.map(({ situation, faults }) =>
+          say.unfelt(
+            situation,
+            faults.map((id) => faultInWords(id, planned)),
+          ),
+        ),
       ]),
       conditions: describeConditions(plan, header.system),
       try_next: answer.next ?? null,
@@ -247,7 +254,8 @@ function answerOf(
 ): Answer {
   const resultOf = ({ name }: Contender): ComparedConfiguration => results.find((one) => one.name === name)!
   const leader = ranking[0]!
-  if (!leader.isFit) return noneOf(ranking.map(resultOf))
+  const faults = plannedFaultsOf(leader.configuration.plan)
+  if (!leader.isFit) return noneOf(ranking.map(resultOf), faults)
   const best = resultOf(leader)
   const unfit = ranking.filter(({ isFit }) => !isFit).map(({ name }) => name)
   const missed = unfit.length > 0 ? [say.unfit(unfit)] : []
@@ -267,11 +275,25 @@ function answerOf(
   const sentences = [
     best.expectations.length > 0 ? say.firstAndHeld(best.name, best.held, best.trials) : say.first(best.name),
     ...(best.figure && second.figure
-      ? [say.figures(expectationName(best.figure), spreadText(best.figure), spreadText(second.figure), second.name)]
+      ? [
+          say.figures(
+            expectationName(best.figure, faults),
+            spreadText(best.figure),
+            spreadText(second.figure),
+            second.name,
+          ),
+        ]
       : []),
     ...roundsWon(leader, ranking[1]!),
     ...(price
-      ? [say.price(expectationName(best.against!), spreadText(best.against!), spreadText(price.against!), price.name)]
+      ? [
+          say.price(
+            expectationName(best.against!, faults),
+            spreadText(best.against!),
+            spreadText(price.against!),
+            price.name,
+          ),
+        ]
       : []),
     ...missed,
   ]
@@ -286,9 +308,9 @@ function roundsWon(leader: Contender, rival: Contender): Message[] {
 }
 
 /** Says which configuration comes closest, and what to try. @param ranking the best one first */
-function noneOf(ranking: readonly ComparedConfiguration[]): Answer {
+function noneOf(ranking: readonly ComparedConfiguration[], faults: readonly NamedFault[]): Answer {
   const closest = closestOf(ranking)
-  const unmet = unmetOf(closest)
+  const unmet = unmetOf(closest).map((one) => expectationName(one, faults))
   const next = tryNext(closest, ranking)
   const [path, value] = Object.entries(next ?? {})[0] ?? []
   return {
@@ -296,7 +318,7 @@ function noneOf(ranking: readonly ComparedConfiguration[]): Answer {
     next,
     sentences: [
       say.noneFits,
-      ...(unmet.length > 0 ? [say.closest(closest.name, unmet.map(expectationName))] : []),
+      ...(unmet.length > 0 ? [say.closest(closest.name, unmet)] : []),
       path === undefined ? say.tryOther : say.tryValue(path, value!),
     ],
   }

@@ -59,7 +59,6 @@ export const study = {
   figure: 'Rank by',
   scope: 'Measured during',
   wholeRun: 'the whole run',
-  during: (fault: string) => `the fault ${fault}`,
   after: (fault: string) => `${fault} and the time after it`,
   runs: { figures: 'Runs of each', search: 'Runs on each side' },
   preview: 'What will run',
