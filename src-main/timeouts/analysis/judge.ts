@@ -136,7 +136,7 @@ function gapsOf(
   isBrief: boolean,
 ): Message[] {
   const targets = survey.targets.filter((target) => target.link === link)
-  if (targets.length === 0) return [isComplete ? say.unusedLink(link) : say.endedBefore(link)]
+  if (targets.length === 0) return [isComplete ? whyUnreached(link, survey) : say.endedBefore(link)]
   const { calls = [], protocol, idle } = links.find((one) => one.link === link) ?? {}
   // A brief measurement doesn't ask for the timeout of a call that ends with its outer call.
   const showsWait = (call: CallTimeouts): boolean => showsOwnWait(call) || (isBrief && call.waits.answer !== undefined)
@@ -154,6 +154,11 @@ function gapsOf(
     ...(hasCrashed ? [say.exitsWhenClosed(link, callerOf(link))] : []),
     ...(surplus.length > 0 ? [say.surplus(link, surplus.length)] : []),
   ]
+}
+
+function whyUnreached(link: string, { requests }: Survey): Message {
+  const calls = [...requests.values()].flatMap(({ traces }) => traces.flatMap((trace) => trace.calls))
+  return calls.some((call) => call.link === link && !call.isLogin) ? say.rareLink(link) : say.unusedLink(link)
 }
 
 function whyUntimed(target: Target, { asked }: Survey, isComplete: boolean): Message {

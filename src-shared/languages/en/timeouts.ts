@@ -115,6 +115,8 @@ export const timeouts = {
     failedRequest: (request: string, error: string) =>
       `${request} fails without a fault (${error}), so its calls were not measured.`,
     unusedLink: (link: string) => `No request made a call on ${link}. Add one that does.`,
+    rareLink: (link: string) =>
+      `${link} was not measured, because the same request uses it only now and then, as behind a load balancer.`,
     cached: (call: string) => `${call} was made only once, and not again after a restart. A cache may hide it.`,
     missed: (call: string) => `${call} was not made when the lab tried to break it.`,
     unclear: (call: string) => `The connection didn't show the timeout of ${call}.`,

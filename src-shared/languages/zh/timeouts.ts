@@ -104,6 +104,7 @@ export const timeouts: typeof en.timeouts = {
     unsentRequest: (request) => `${request} 没有发送，因为它依赖的请求失败了，或运行已经结束。`,
     failedRequest: (request, error) => `${request} 在没有故障时也会失败（${error}），所以没有测量它的调用。`,
     unusedLink: (link) => `没有请求在 ${link} 上产生调用。请添加一个这样的请求。`,
+    rareLink: (link) => `没有测量 ${link}，因为同一个请求只是偶尔用到它，例如在负载均衡之后。`,
     cached: (call) => `${call} 只出现了一次，重启后也没有再出现。它可能被缓存挡住了。`,
     missed: (call) => `实验室要破坏 ${call} 时，这个调用没有出现。`,
     unclear: (call) => `从连接上看不出 ${call} 会被等待多久。`,

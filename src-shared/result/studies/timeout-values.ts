@@ -27,6 +27,7 @@ export function describeValues(result: ValuesResult): Document {
   const { answer } = recommendation
   const best = configurations.find(({ name }) => name === recommendation.name)
   const costs = configurations.flatMap((one) => one.costs ?? [])
+  const hasCosts = costs.length > 0
   const isChange = answer === 'change'
   // If a value is recommended, the first sentence is about it, and the rest is about the others.
   const sentences = splitSentences(recommendation.sentence).map(translated)
@@ -38,7 +39,7 @@ export function describeValues(result: ValuesResult): Document {
         ? say.headline(answer, setting.name, best?.value_ms ?? 0)
         : configurationWords.headlines.invalid,
       sentences: [grammar.sentences(opening)],
-      story: [say.story(texts.timeouts.callOn(call, link), latencyMs), ...rest],
+      story: hasCosts ? [say.story(texts.timeouts.callOn(call, link), latencyMs), ...rest] : [],
       next: [
         isChange ? editText(setting, best!.value) : say.next(answer, range.is_empty ? null : rangeText(range)),
         ...(isChange && result.also_sets.length > 0 ? [say.alsoSets(result.also_sets)] : []),
@@ -46,7 +47,7 @@ export function describeValues(result: ValuesResult): Document {
       ],
     },
     {
-      end: texts.studies.document.end(costs.length, duration(result.seconds * 1_000)),
+      ...(hasCosts && { end: texts.studies.document.end(costs.length, duration(result.seconds * 1_000)) }),
       warnings: result.invalid.map(translated),
       picture: drawn(bothCostsPlot(result)),
       glance: present([

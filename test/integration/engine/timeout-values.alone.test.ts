@@ -1,12 +1,15 @@
 /** Comparing values for the timeout of a link, on callers whose behaviour is known. */
 import { readFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { join } from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
 import { normalBelow } from '@shared/stats/ranks'
 import { inRoot } from '../../../src-main/setup/places.mjs'
+import { openStore } from '../../../src-main/store/store'
 import { emptySandbox } from './command-line'
 
 const sandbox = emptySandbox()
 const SYSTEM = inRoot('test', 'services', 'timeouts', 'values.yaml')
+const RARE_CALLS = inRoot('test', 'services', 'timeouts', 'rare-calls.yaml')
 const LIMIT_MS = 180_000
 
 async function compare(link: string, values: string) {
@@ -45,6 +48,48 @@ it(
     expect((await sandbox.call('show', result.comparison)).stdout).toContain('Set BACKED_TIMEOUT_MS to 400 ms')
   },
 )
+
+it.each([
+  ['turns', false],
+  ['cached', true],
+])(
+  'measures a call that only some requests of %s make; a restart for each answer: %s',
+  { timeout: LIMIT_MS },
+  async (request, restarts) => {
+    const link = 'web->rare'
+    const plan = {
+      faultline: 1,
+      title: 'Rare calls',
+      cluster: { system: RARE_CALLS },
+      timeouts: { requests: [request], links: [link], longest: '1s', latency: { [link]: '200ms' }, slow: 'GET /a' },
+      expect: [{ metric: 'timeouts.flags', is: '== 0' }],
+    }
+    const { stdout } = await sandbox.run('run', sandbox.file('plan.yaml', JSON.stringify(plan)), '--trust', '--json')
+    const { run, timeouts } = JSON.parse(stdout)
+    const { slow } = timeouts.links.find((one) => one.link === link).calls[0]
+    expect(Math.abs(slow.lost - shareAbove(100))).toBeLessThan(0.1)
+    const store = openStore(join(sandbox.data, 'faultline.db'))
+    onTestFinished(() => store.close())
+    const starts = store.loadRecords(run).events.filter(({ kind }) => kind === 'node-started')
+    expect(starts.length > slow.requests).toBe(restarts)
+  },
+)
+
+it('says why the second of two links that take turns is not measured', { timeout: LIMIT_MS }, async () => {
+  const { stdout } = await sandbox.run(
+    'timeouts',
+    RARE_CALLS,
+    '--only',
+    'turns',
+    '--longest',
+    '1s',
+    '--trust',
+    '--json',
+  )
+  const { links, not_measured } = JSON.parse(stdout)
+  expect(links.map(({ link }) => link)).toEqual(['web->rare'])
+  expect(not_measured).toContainEqual({ link: 'web->spare', sentence: expect.stringContaining('only now and then') })
+})
 
 it('a variable that only happens to have the value of the timeout is not compared', { timeout: LIMIT_MS }, async () => {
   const { code, text } = await compare('ignored', '300ms,1s')

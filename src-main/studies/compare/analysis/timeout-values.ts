@@ -37,10 +37,12 @@ export function valuesDesign(question: ValuesQuestion, configurations: RunConfig
     variant: (name) => configurations.find((one) => one.name === name)!,
     agenda(soFar) {
       const lacking = configurations.flatMap(({ name }) => lackingSlots(name, roundsOf(name, soFar)))
-      const valuesMs = lacking.map(
-        ({ variant }) => question.values[configurations.findIndex(({ name }) => name === variant)]!.value_ms,
-      )
-      const leftMs = valuesMs.reduce((sum, ms) => sum + expectedMs(question, ms), 0)
+      const estimateMs = (variant: string): number =>
+        expectedMs(question, question.values[configurations.findIndex(({ name }) => name === variant)]!.value_ms)
+      // Retries, restarts and containers take time that only a run shows.
+      const last = soFar.runs.findLast(({ report }) => isUsable(report))
+      const extraMs = last ? Math.max(0, START_MS + last.timeline.toMs - estimateMs(last.variant)) : 0
+      const leftMs = lacking.reduce((sum, { variant }) => sum + estimateMs(variant) + extraMs, 0)
       return { next: lacking[0] ?? null, done: configurations.length - lacking.length, left: lacking.length, leftMs }
     },
     combine: (soFar, header) => resultOf(question, configurations, soFar, header),
