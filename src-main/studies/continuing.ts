@@ -2,6 +2,7 @@
 import { FaultlineError } from '@shared/failure'
 import type { Continuable } from '@shared/run/studies/study'
 import { otherMeasuringPids } from '../lab/janitor/measuring'
+import { logError } from '../lab/processes/error-log'
 import type { Study } from './study'
 
 /** These don't rule it out: the window asks for trust, or prepares the project, and then tries again. */
@@ -28,8 +29,10 @@ export class Continuing {
     try {
       await (await create()).expectContinuable()
     } catch (error) {
-      if (!(error instanceof FaultlineError)) throw error
-      if (!CURABLE.includes(error.code)) answer = { can_continue: false, refusal: error.text }
+      if (!(error instanceof FaultlineError)) {
+        logError('engine', error) // one entry must not hide the whole list
+        answer = { can_continue: false }
+      } else if (!CURABLE.includes(error.code)) answer = { can_continue: false, refusal: error.text }
     }
     this.answers.set(id, { entry: key, answer })
     return answer
