@@ -1,6 +1,7 @@
 /** What is known about the system whose page is open, and which weakness, link or service is selected there. */
 import { computed, ref, shallowRef, watch } from 'vue'
 import { acceptanceOf, idsAmong } from '@shared/checkup/accepted'
+import type { CheckupProgress } from '@shared/checkup/checkup'
 import type { KnownWeakness } from '@shared/checkup/history/history'
 import { type Entry, hasKey, isPending, listEntries } from '@shared/checkup/overview/entries'
 import { valuesKey } from '@shared/checkup/overview/overview'
@@ -8,7 +9,7 @@ import { withAcceptance } from '@shared/descriptions/editing/accepted'
 import type { RepeatFormat } from '@shared/result/formats'
 import { t } from '../i18n'
 import { checkup } from './checkup'
-import { call, loadable } from './engine'
+import { call, engine, loadable } from './engine'
 import { notice, saveFile } from './notice'
 import { ownSystems } from './ownSystems'
 import { createStore } from './store'
@@ -24,9 +25,15 @@ export const overview = createStore('overview', () => {
   const chosenValues = ref<string | null>(null)
   const chosen = shallowRef<Selection | null>(null)
 
-  /** null = no check-up of this system is in progress */
-  const progress = computed(() =>
+  const measuring = computed(() =>
     checkup.isMeasuring && systemPage.shows(checkup.progress!.result.subject.system) ? checkup.progress : null,
+  )
+  /** the last progress of a check-up that has ended, until its result has been read */
+  const ending = shallowRef<CheckupProgress | null>(null)
+  /** null = no check-up of this system is in progress */
+  const progress = computed(
+    () =>
+      measuring.value ?? (ending.value && systemPage.shows(ending.value.result.subject.system) ? ending.value : null),
   )
   const values = computed(() => (progress.value ? valuesKey(progress.value.result.subject.set) : chosenValues.value))
   const shown = computed(
@@ -54,6 +61,16 @@ export const overview = createStore('overview', () => {
   )
 
   // The findings of a check-up stay in view when it ends.
+  watch(
+    measuring,
+    async (now, before) => {
+      if (now || engine.isGone) return
+      ending.value = before
+      await Promise.all([checkup.list(), load()])
+      if (ending.value === before) ending.value = null
+    },
+    { flush: 'sync' },
+  )
   watch(values, (now) => progress.value && (chosenValues.value = now))
 
   /** Saves in the description that a weakness is accepted. @param reason null = it is open again */

@@ -100,6 +100,7 @@ const answer = computed(() => {
     {{ grammar.labelled(t.overview.states.accepted, weakness.accepted) }}
   </p>
   <template v-if="weakness">
+    <h3 v-if="known?.ended">{{ say.before }}</h3>
     <p class="prose selectable" :class="{ soft: known?.ended }">{{ translated(weakness.sentence) }}</p>
     <BlockView v-for="(block, i) in evidence" :key="i" :block="block" />
     <p v-if="failure?.code === 'not-found'" class="soft small">{{ say.noRun }}</p>

@@ -27,6 +27,7 @@ export const overview = {
   },
   weakness: {
     seen: (time: string) => `Last seen ${time}`,
+    before: 'When it was last seen',
     pending: 'The evidence follows when this part of the check-up has ended.',
     checking: 'Checking again…',
     answer: (answer: string, time: string) => `${answer} (checked ${time})`,

@@ -22,6 +22,7 @@ export const overview: typeof en.overview = {
   },
   weakness: {
     seen: (time) => `最近出现于 ${time}`,
+    before: '最近一次出现时的情况',
     pending: '体检的这一部分结束后会显示证据。',
     checking: '正在复查…',
     answer: (answer, time) => `${answer}（复查于 ${time}）`,
