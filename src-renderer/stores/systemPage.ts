@@ -1,5 +1,6 @@
 /** The system whose page is open on the Systems screen: one of the user's descriptions, or one that is built in. */
 import { computed, ref } from 'vue'
+import { hasSampleRequest } from '@shared/drafts/more-requests'
 import { translated } from '@shared/languages/translated'
 import { SYSTEMS } from '@shared/plan/plan'
 import { t } from '../i18n'
@@ -35,8 +36,11 @@ export const systemPage = createStore('systemPage', () => {
   const description = computed(() =>
     ownSystems.file ? ownSystems.valid : builtIn.value && systems.descriptionOf(builtIn.value.reference),
   )
-  /** It is a compose project whose runs would request only the pages that were found. */
-  const needsRequests = computed(() => description.value?.compose?.hasOwnRequests === false)
+  /** Its runs would send only a sample request, or those for the pages that were found in a compose project. */
+  const needsRequests = computed(
+    () =>
+      description.value?.compose?.hasOwnRequests === false || (!!ownSystems.file && hasSampleRequest(ownSystems.text)),
+  )
   const tab = ref<'map' | 'requests' | 'description'>('map')
 
   /** Whether the page of this system is the open one. @param named as a check-up names it */

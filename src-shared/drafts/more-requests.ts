@@ -30,6 +30,9 @@ const SAMPLE_REQUEST = /^ *# TODO .*\n(?= *home:(?: GET \/|\n *to: \w+\n *http: 
 /** JSON, or YAML with a key in its first line after the comments */
 const FILE_START = /^\s*(?:(?:#[^\n]*\n|---\s)\s*)*(?:\{|["']?[\w-]+["']?:\s)/
 
+/** Whether a description still has the request that only stands for real ones. */
+export const hasSampleRequest = (text: string): boolean => SAMPLE_REQUEST.test(text.replaceAll('\r\n', '\n'))
+
 /**
  * Adds the requests of a pasted file, or lines such as `POST /orders {"item": "tea"}`.
  * @param to the service that gets them; null for a cluster
@@ -99,7 +102,7 @@ export function withDrafted(
     own,
     creating.flatMap(({ keep }) => Object.keys(keep)),
   )
-  const real = existing.filter(({ name }) => name !== 'home' || !SAMPLE_REQUEST.test(text))
+  const real = existing.filter(({ name }) => name !== 'home' || !hasSampleRequest(text))
   const { requests: all, known } = matchExisting(own, mayRepeat ? [] : real, targetOf)
   const { requests, leftOut: omitted } = withinLimit(
     {
@@ -120,7 +123,7 @@ export function withDrafted(
       (now: string) => commented(now, path, comment),
     ]
   })
-  const hasSample = !lacksLoad(requests) && SAMPLE_REQUEST.test(text)
+  const hasSample = !lacksLoad(requests) && hasSampleRequest(text)
   if (hasSample) edits.push((now) => removeValue(now, 'requests.home'))
   const edited = edits.reduce(
     (now, edit) => {

@@ -216,6 +216,10 @@ export const markOf = ({ isNumbered }: { isNumbered?: true }, index: number): st
 export const code = (text: string): { kind: 'code'; text: string } => ({ kind: 'code', text })
 export const strong = (text: string): Inline => ({ kind: 'strong', text })
 
+/** What stands between backticks becomes code. @param kind that of the rest */
+export const withCode = (sentence: string, kind?: 'note'): Inline[] =>
+  sentence.split('`').map((text, i) => (i % 2 === 1 ? code(text) : kind ? { kind, text } : text))
+
 /** Returns the word for an answer with its tone. @param open the word for null */
 export function toned(isGood: boolean | null, good: string, bad: string, open = ''): Inline {
   return isGood === null

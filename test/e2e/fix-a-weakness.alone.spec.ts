@@ -21,6 +21,7 @@ test('a missing timeout is found, fixed in the code, seen to be gone, and gets a
   await button('Describe your system').click()
   await answerWith(lab, join(folder, 'Procfile'))
   await button('Choose files…').click()
+  await expect(button('Record')).toHaveClass(/primary/)
   await button('Record').click()
   await button('Run them').click()
   const recording = page.getByRole('region', { name: 'Recording' })
@@ -45,8 +46,14 @@ test('a missing timeout is found, fixed in the code, seen to be gone, and gets a
   await expect(map.locator('[data-marks="web->prices"] .mark')).not.toHaveCount(0)
   await shoot(page, 'fix-in-progress')
   await expectAccessible(page)
+  const shown = await map.evaluateHandle((region) => {
+    const texts = new Set<string>()
+    new MutationObserver(() => texts.add(region.textContent)).observe(region, { childList: true, subtree: true })
+    return texts
+  })
   await button('Stop').click() // the experiments under load remain
   await weaknessIn('Open').click()
+  expect(await shown.evaluate((texts) => [...texts].join('\n'))).not.toContain('No check-up yet')
   await expect(map.getByRole('button', { name: /^web → prices: none within/ })).toBeVisible()
   await shoot(page, 'fix-found')
 
@@ -55,7 +62,7 @@ test('a missing timeout is found, fixed in the code, seen to be gone, and gets a
   writeFileSync(join(folder, 'web.mjs'), code.replace('signal: null', signal))
   await button('Check again').click()
   await expect(weaknessIn('Gone')).toBeVisible()
-  await expect(details).toContainText('no longer show it')
+  await expect(details).toContainText(/no longer show it.*When it was last seen/)
   await shoot(page, 'fix-gone')
 
   await map.getByRole('button', { name: /^web → prices: [78]\d\d ms/ }).click()

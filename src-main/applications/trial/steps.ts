@@ -43,7 +43,8 @@ export async function openPortSteps(processes: NodeProcesses, nodes: readonly st
   const steps: GivenStep[] = []
   for (const node of nodes) {
     const ports = await processes.portsOpenToOthers(node)
-    if (ports.length > 0) steps.push({ step: 'addresses', node, answer: openPorts(ports.join(', ')), ok: true, remedy })
+    if (ports.length > 0)
+      steps.push({ step: 'addresses', node, answer: openPorts(ports.join(', ')), ok: true, warning: true, remedy })
   }
   return steps
 }

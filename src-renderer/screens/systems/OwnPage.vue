@@ -4,9 +4,11 @@ import { TabsContent, TabsList, TabsRoot, TabsTrigger } from 'reka-ui'
 import { computed, nextTick, onBeforeUnmount, onMounted, useTemplateRef, watch } from 'vue'
 import type { OwnSystemText } from '@shared/api/systems'
 import { translated } from '@shared/languages/translated'
+import { withCode } from '@shared/result/document'
 import { startOf } from '@shared/yaml/edit'
 import { unusedLinksIn } from '@shared/descriptions/trial'
 import type { Problem } from '@shared/yaml/source'
+import TextView from '../../document/TextView.vue'
 import { t } from '../../i18n'
 import FailureNotice from '../../parts/FailureNotice.vue'
 import PanelBox from '../../parts/PanelBox.vue'
@@ -177,7 +179,7 @@ onBeforeUnmount(() => listeners.abort())
               <b class="rigid" :class="problem.severity === 'error' ? 'tone-bad' : 'tone-weak'">{{
                 say.line(problem.line)
               }}</b>
-              <span class="grow selectable">{{ translated(problem.message) }}</span>
+              <span class="grow selectable"><TextView :text="withCode(translated(problem.message))" /></span>
             </button>
           </li>
         </ul>

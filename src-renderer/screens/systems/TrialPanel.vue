@@ -6,6 +6,8 @@ import { texts } from '@shared/languages'
 import { translated } from '@shared/languages/translated'
 import { namedRequestsOf } from '@shared/descriptions/description'
 import type { TrialStep } from '@shared/descriptions/trial'
+import { withCode } from '@shared/result/document'
+import TextView from '../../document/TextView.vue'
 import { t } from '../../i18n'
 import MissingProgram from '../../parts/MissingProgram.vue'
 import PanelBox from '../../parts/PanelBox.vue'
@@ -110,7 +112,7 @@ watch(
               </p>
               <pre v-if="step.answer" class="soft">{{ translated(step.answer) }}</pre>
               <pre v-if="step.pattern" class="soft">{{ step.pattern }}</pre>
-              <p v-if="step.remedy">{{ translated(step.remedy) }}</p>
+              <p v-if="step.remedy"><TextView :text="withCode(translated(step.remedy))" /></p>
             </div>
           </li>
         </ol>

@@ -110,8 +110,8 @@ export const drafts = {
       `It depends on ${service}, but no variable has that address. Pass \${${service}} to it, or faults can't reach that link.`,
     outside: (host: string) =>
       `It may call ${host}, which then gets real traffic during a run. To inject faults there, add a service with \`at\`.`,
-    freshPart: (address: string) =>
-      `No process starts this server, so a fresh, empty one is used. To use yours, write \`at: ${address}\` instead.`,
+    freshPart: (part: string, address: string) =>
+      `Each run gets a fresh, empty ${part} server. Only if it needs your data, write \`at: ${address}\` instead.`,
     guessedProcess: (variable: string, address: string) =>
       `${variable} had ${address}, and now leads to this process, which is a guess. Check that, and that the process listens on PORT.`,
     maybeProcess: (address: string, processes: string[]) =>
@@ -126,6 +126,6 @@ export const drafts = {
     moreRequests: 'The line has several requests. Only the first one was copied.',
     upload: 'Uploads and multipart forms were not copied. Write the body by hand.',
     bodyFile: (file: string) => `The body is in ${file}, which could not be read.`,
-    noRequests: 'Replace this with the requests of your users. The window and `--from` also read curl commands.',
+    noRequests: 'Replace this with the requests of your users: record them, or add them as curl commands.',
   },
 }

@@ -100,8 +100,8 @@ export const drafts: typeof en.drafts = {
       `它依赖 ${service}，但没有变量包含该地址。请把 \${${service}} 传给它，否则故障无法作用于这条链路。`,
     outside: (host) =>
       `它可能会调用 ${host}，运行期间该主机会收到真实流量。要在那里注入故障，请用 \`at\` 添加一个服务。`,
-    freshPart: (address) =>
-      `没有进程启动这个服务器，因此使用一个全新的空实例。要使用你自己的，请改写为 \`at: ${address}\`。`,
+    freshPart: (part, address) =>
+      `每次运行都使用一个全新的空 ${part} 实例。只有需要你自己的数据时，才改写为 \`at: ${address}\`。`,
     guessedProcess: (variable, address) =>
       `${variable} 原来是 ${address}，现在指向此进程，这是猜测的。请确认这一点，并确认此进程监听 PORT。`,
     maybeProcess: (address, processes) =>
@@ -115,6 +115,6 @@ export const drafts: typeof en.drafts = {
     moreRequests: '这一行有多个请求，只复制了第一个。',
     upload: '没有复制上传内容和 multipart 表单。请手动填写请求体。',
     bodyFile: (file) => `请求体在 ${file} 中，但无法读取该文件。`,
-    noRequests: '请换成用户的真实请求。窗口和 `--from` 也能读取 curl 命令。',
+    noRequests: '请换成用户的真实请求：录制它们，或以 curl 命令的形式添加。',
   },
 }

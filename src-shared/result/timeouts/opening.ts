@@ -9,7 +9,7 @@ import type { CallGraph } from '../../services/service'
 import type { TimeoutFlag, Timeouts } from '../../timeouts/timeouts'
 import type { TimeoutFlagKind } from '../../vocabulary/timeouts'
 import { waterfallsOf } from '../charts/waterfall'
-import { type Cell, type Inline, list, type Section, section, strong, table, type Table } from '../document'
+import { type Cell, type Inline, list, type Section, section, strong, table, type Table, withCode } from '../document'
 import type { MarkedMap } from '../maps/marked-map'
 import { attemptsText, flagNumbers, linkText, linkWaitText, mostAttempts } from './phrases'
 
@@ -68,17 +68,13 @@ const flagSentence = ({ kind, sentence }: TimeoutFlag): Inline[] => [
   ` ${translated(sentence)}`,
 ]
 
-/** What stands between backticks becomes code. */
-const noteWithCode = (note: string): Inline[] =>
-  note.split('`').map((text, i) => ({ kind: i % 2 === 0 ? 'note' : 'code', text }))
-
 /** Flags of one kind follow each other and share their remedy, so only the last of them has it. */
 export function timeoutFlags({ report: { timeouts } }: ReportModel): Section | null {
   if (!timeouts?.flags.length) return null
   const items = timeouts.flags.map((flag, i, all): Inline[] => {
     if (all[i + 1]?.kind === flag.kind) return flagSentence(flag)
     const numbers = all.flatMap(({ kind }, at) => (kind === flag.kind ? String(at + 1) : []))
-    return [...flagSentence(flag), ' ', ...noteWithCode(say.flags.remedy(numbers, translated(flag.remedy)))]
+    return [...flagSentence(flag), ' ', ...withCode(say.flags.remedy(numbers, translated(flag.remedy)), 'note')]
   })
   return section('flags', say.flags.title, [{ kind: 'list', items, isNumbered: true }], TITLED)
 }
