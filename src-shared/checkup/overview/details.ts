@@ -1,7 +1,7 @@
 /** What a system's page shows for one weakness or one link. */
 import { grammar, texts } from '../../languages'
 import { translated } from '../../languages/translated'
-import { type Block, type Cell, code, facts, table } from '../../result/document'
+import { type Block, type Cell, code, facts, table, type Inline } from '../../result/document'
 import { attemptsText, waitText } from '../../result/timeouts/phrases'
 import { duration } from '../../result/words/numbers'
 import type { CallTimeouts, Timeouts } from '../../timeouts/timeouts'
@@ -28,13 +28,16 @@ export function weaknessFacts(weakness: Weakness, checkup: Checkup | null): Bloc
 /** Lists the calls of a link with their timeouts, and their attempts after silence and after an error. */
 export function callsTable({ calls }: MeasuredLink): Block {
   const attempts = (reaction: CallTimeouts['after']['error']): Cell => translated(attemptsText(reaction) ?? '') || null
-  const rows = calls.map(({ call, usual_ms: usualMs, waits: { answer }, no_wait: noWait, after }): Cell[] => [
-    call === null ? say.link.unnamedCall : code(call),
-    duration(usualMs),
-    answer ? translated(waitText(answer)) : noWait ? say.noWait[noWait] : null,
-    attempts(after.silence),
-    attempts(after.error ?? after.reset),
-  ])
+  const unawaited: Inline = { kind: 'note', text: ` ${texts.window.overview.link.unawaited}` }
+  const rows = calls.map(
+    ({ call, usual_ms: usualMs, waits: { answer }, no_wait: noWait, is_late: isLate, after }): Cell[] => [
+      [call === null ? say.link.unnamedCall : code(call), ...(isLate ? [unawaited] : [])],
+      duration(usualMs),
+      answer ? translated(waitText(answer)) : noWait ? say.noWait[noWait] : null,
+      attempts(after.silence),
+      attempts(after.error ?? after.reset),
+    ],
+  )
   return table('calls', Object.values(texts.window.overview.link.columns), rows)
 }
 

@@ -54,8 +54,11 @@ export function measuredLinks(runs: readonly Measurement[]): MeasuredLink[] {
       calls: figures.calls.filter((call) => !own.slice(0, at).some((newer) => supersedes(newer.timeouts, call))),
     }))
     const calls = sources.flatMap((one) => one.calls)
-    const longest = longestTimeout(calls)
-    const source = sources.find((one) => longestTimeout(one.calls).timeout_ms === longest.timeout_ms)!
+    // A call that is left behind would hide the timeout of those that users wait for.
+    const hasAwaited = calls.some(({ is_late, waits }) => !is_late && waits.answer)
+    const longestOf = (some: typeof calls) => longestTimeout(some.filter(({ is_late }) => !(hasAwaited && is_late)))
+    const longest = longestOf(calls)
+    const source = sources.find((one) => longestOf(one.calls).timeout_ms === longest.timeout_ms)!
     return { link, run: own[0]!.run, started: own[0]!.started, timeoutMeasured: source.started, ...longest, calls }
   })
 }

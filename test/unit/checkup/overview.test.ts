@@ -44,6 +44,12 @@ describe('the figures of a link', () => {
       [run('again', [call('b', 500)], ['a', 'b'], [call('a', 0)]), whole],
       null,
     ],
+    [
+      'leave out a call in the background',
+      [run('again', [call('a', 500), { ...call('b', null), is_late: true }])],
+      500,
+    ],
+    ['count it if there is no other', [run('again', [{ ...call('b', null), is_late: true }])], null],
     ['forget a call that its request no longer makes', [run('again', [call('b', 500)], ['a', 'b']), whole], 500],
   ])('%s', (_, runs, ms) => {
     expect(measuredLinks(runs)).toMatchObject([{ link: 'web->api', run: 'again', timeout_ms: ms }])

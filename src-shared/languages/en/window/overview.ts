@@ -53,6 +53,7 @@ export const overview = {
       error: 'Attempts after an error',
     },
     measured: (time: string) => `Last measured ${time}`,
+    unawaited: 'in the background',
     measuring: 'measuring…',
     notMeasured: 'A check-up measures the calls of this link, with their timeouts and attempts.',
     compare: 'Compare values',

@@ -48,6 +48,7 @@ export const overview: typeof en.overview = {
       error: '出错时的尝试次数',
     },
     measured: (time) => `最近测量于 ${time}`,
+    unawaited: '在后台进行',
     measuring: '测量中…',
     notMeasured: '体检会测量这条链路上的调用，以及它们的超时和尝试次数。',
     compare: '比较取值',
