@@ -53,7 +53,7 @@ h1 { margin: 4px 0 6px; font-size: 30px; line-height: 1.2; letter-spacing: -.01e
 h2 { margin: 44px 0 0; font-size: 20px }
 h3 { display: inline; margin: 0; font-size: 15px }
 h4 { margin: 20px 0 6px; font-size: 13px }
-#verdict > h2, #map > h2, #conclusion > h2, #evidence > h2, #timeline > h2, #answer > h2 { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
+#verdict:not(.titled) > h2, #map > h2, #conclusion > h2, #evidence > h2, #timeline > h2, #answer > h2 { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
 .titled > h2 { margin-bottom: 8px; font-size: 17px; overflow-wrap: anywhere }
 
 .verdict { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 14px; margin: 24px 0 0; padding: 16px 20px; border-radius: 8px }
