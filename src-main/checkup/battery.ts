@@ -2,7 +2,7 @@
 import { sendable } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
 import { entryServices, linkNames } from '@shared/plan/topology/services'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { PlanService } from '@shared/services/service'
 import { withBadAnswers } from './experiments/bad-answers'
 import { onMembers } from './experiments/clusters'

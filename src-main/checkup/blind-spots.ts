@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import type { BlindSpot } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { Timeouts } from '@shared/timeouts/timeouts'
 import type { StudyRun } from '@shared/run/studies/study'
 import type { BlindSpotKind } from '@shared/vocabulary/runs'

@@ -1,7 +1,7 @@
 /** The paths on which calls reach a service. */
 import type { Plan } from '@shared/plan/plan'
 import { linkNames } from '@shared/plan/topology/services'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { reachedFrom } from '@shared/services/service'
 
 /** Returns the links on the way to a service, those that end at it first. */

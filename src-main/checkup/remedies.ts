@@ -1,6 +1,6 @@
 /** Tries the remedies that a description names, for findings that two runs have shown. */
 import { isAmong, type TriedRemedy } from '@shared/checkup/checkup'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { StudyRuns } from '@shared/run/studies/study'
 import type { Remedy } from '@shared/descriptions/sections/promises'
 import { type FindingKind, FINDINGS } from '@shared/vocabulary/checkup'

@@ -12,7 +12,7 @@ import { recoveryOf } from '@shared/result/facts/recovery'
 import { recoveryText } from '@shared/result/outcome'
 import { factText, mostImportant } from '@shared/result/sections/services'
 import { lineOf } from '@shared/result/words/events'
-import { faultText, nameAndRest } from '@shared/result/words/fault-name'
+import { faultText, nameAndOtherTargets } from '@shared/result/words/fault-name'
 import type { EventDetails } from '@shared/run/records/event'
 import type { FaultResult, Report } from '@shared/run/report'
 import type { Phase } from '@shared/vocabulary/runs'
@@ -92,9 +92,9 @@ export class Story {
 
   private fault(event: Of<'fault'>): string | null {
     const { stage } = event
-    const [name, rest] = nameAndRest(event)
+    const [name, rest] = nameAndOtherTargets(event)
     if (stage === 'failed') return logged(event)
-    if (stage === 'undone') return say.faultEnded(translated(name))
+    if (stage === 'undone') return say.faultEnded(translated(name), rest)
     if (stage !== 'acknowledged') return null
     this.leaderChanges = 0
     this.told.clear()

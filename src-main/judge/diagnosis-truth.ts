@@ -10,7 +10,7 @@ import {
   type ScoredDiagnosis,
   type TruthRow,
 } from '@shared/run/figures/diagnosis'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { AlertResult } from '@shared/run/figures/slo'
 import type { FaultRecord, FaultResult } from '@shared/run/report'
 import type { PlanService } from '@shared/services/service'

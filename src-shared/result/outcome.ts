@@ -218,14 +218,14 @@ function alreadyBad(faults: readonly FaultResult[]): Message[] {
 type Expected = Omit<ExpectationResult, 'expected' | 'observed' | 'held'>
 
 /**
- * Returns the name of an expectation, e.g. "recovery after the crash of n1".
+ * Returns the name of an expectation, e.g. "recovery for the crash of n1".
  *
  * @param faults without them, the name has the id of its fault, and serves as a key: `recovery of crash-1`
  */
 export function expectationName(expectation: Expected, faults?: readonly NamedFault[]): Message {
   const { metric, fault, during, link, op } = expectation
   if (expectation.check !== undefined) return tell.named(metric, [message.grammar.verbatim(expectation.check)])
-  const when = tell.about[during === 'fault' ? 'during' : faults ? 'after' : 'fault']
+  const when = tell.about[during === 'fault' ? 'during' : faults ? 'forFault' : 'fault']
   const time = fault === undefined ? [] : [when(faults ? faultInWords(fault, faults) : fault)]
   const about = (...keys: ('phase' | 'op' | 'group' | 'slo')[]): Message[] =>
     keys.flatMap((key) => (expectation[key] ? [tell.about[key](expectation[key])] : []))

@@ -23,7 +23,7 @@ import { conclusionOf, filesWithoutResult } from './results.mjs'
 import { runStages, stagesOf, stagesOfChange } from './stages.mjs'
 import { findSuites, splitOffLast } from './suites.mjs'
 
-/** Then a subject of `last.mjs` is ended and fails, so that the suite can still say what has happened. */
+/** After this time, a subject of `last.mjs` is ended and fails, so that the suite can still say what has happened. */
 const SUBJECT_MS_MAX = 16 * 60_000
 
 prepareEnvironment()

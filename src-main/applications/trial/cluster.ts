@@ -221,8 +221,7 @@ class ClusterTrial {
     await this.lookForLeaks()
     for (const { what, remedy } of this.leaks.values())
       this.steps.report({ step: 'links', answer: what, warning: true, remedy })
-    for (const step of await openPortSteps(this.processes, this.context.description.nodes))
-      this.steps.report({ ...step, warning: true })
+    for (const step of await openPortSteps(this.processes, this.context.description.nodes)) this.steps.report(step)
   }
 }
 

@@ -2,7 +2,7 @@
 import { setTimeout as delay } from 'node:timers/promises'
 import { message } from '@shared/languages/message'
 import { isNamedAsCheck } from '@shared/run/figures/health-checks'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { Service, ServiceCall } from '@shared/descriptions/description'
 import { originOf, originText, takesVariables } from '@shared/descriptions/sections/origins'
 import { type UnreadLink, unreadSentences } from '@shared/protocols/unread'

@@ -1,6 +1,6 @@
 /** The steps in which the trial of a compose project says what it has found, and what it has not seen. */
 import { message } from '@shared/languages/message'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { composeWithout } from '@shared/descriptions/compose/choice'
 import type { ProjectSurvey } from '@shared/descriptions/compose/survey'
 import {

@@ -2,7 +2,7 @@
 import { countedLinks, httpLinks } from '@shared/plan/capabilities'
 import { sendable } from '@shared/workload/workload'
 import type { Plan } from '@shared/plan/plan'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { callsPerRequest, linkIn } from './earlier'
 import type { Written } from './metrics'
 import type { Basis, TimedExperiment } from './experiment'

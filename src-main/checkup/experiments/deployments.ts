@@ -1,7 +1,7 @@
 /** A deployment under load: the replicas of a service restart gracefully, one by one. */
 import { message } from '@shared/languages/message'
 import { formatDuration } from '@shared/yaml/units'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { MARGIN_MS } from '../base-plan'
 import { isOwn } from './dependencies'
 import { inUse } from './earlier'

@@ -1,7 +1,7 @@
 /** The experiment that breaks a fallback too: a link that has taken over while a dependency was down. */
 import { message } from '@shared/languages/message'
 import { linkNames } from '@shared/plan/topology/services'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { MARGIN_MS } from '../base-plan'
 import { isWorker, linksTowards } from '../paths'
 import { callsTo, without } from './dependencies'

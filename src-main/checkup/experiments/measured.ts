@@ -1,5 +1,5 @@
 /** What single requests have shown about links and requests. The experiments under load are chosen and sized by it. */
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { CallTimeouts, Reaction, Timeouts } from '@shared/timeouts/timeouts'
 import { PAUSED_CALLS_MAX } from '../facts/retries'
 import { isBystander, usersOfLink } from '../facts/uses'

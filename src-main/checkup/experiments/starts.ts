@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import { has } from '@shared/plan/capabilities'
 import { traitsOf } from '@shared/protocols/protocols'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { MARGIN_MS, promisesOf } from '../base-plan'
 import { isBystander } from '../facts/uses'
 import { always, atMost, withoutMeasured } from './expectations'

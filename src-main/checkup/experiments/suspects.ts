@@ -1,7 +1,7 @@
 /** Reads from the run of a group which of its members have to run by themselves. */
 import type { Plan } from '@shared/plan/plan'
 import { linkNames, serviceOf } from '@shared/plan/topology/services'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { ExpectationResult, Report } from '@shared/run/report'
 import { isBystander, usersOfLink } from '../facts/uses'
 import { judgedFault } from '../judged'

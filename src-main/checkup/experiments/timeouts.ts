@@ -2,7 +2,7 @@
 import { message } from '@shared/languages/message'
 import { requestsSent } from '@shared/workload/workload'
 import { formatDuration } from '@shared/yaml/units'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { MARGIN_MS } from '../base-plan'
 import { isBystander } from '../facts/uses'
 import { isRare, noAbandonedCalls } from './call-limits'

@@ -1,7 +1,7 @@
 /** The facts about how often a caller repeats a call. */
 import { message } from '@shared/languages/message'
 import { traitsOf } from '@shared/protocols/protocols'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { RETRY_AFTER_MS } from '@shared/timeouts/settings'
 import type { WeaknessKind } from '@shared/vocabulary/checkup'
 import { flagOf, isUnpaused, type Subject } from '../../timeouts/analysis/flags'

@@ -2,7 +2,7 @@
 import { findFault } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { linkNames, serviceOf } from '@shared/plan/topology/services'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { Experiment, ExperimentFault } from '../experiments/experiment'
 import { linksTowards } from '../paths'
 

@@ -1,6 +1,6 @@
 /** Finds the weakness of single requests that explains a symptom under load, such as a missing timeout for a hang. */
 import type { Weakness } from '@shared/checkup/weaknesses'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { CheckedMetric } from '../experiments/metrics'
 import { duringFault } from '../judged'
 import { linksTowards } from '../paths'

@@ -1,7 +1,7 @@
 /** Names what nothing explains by its symptom. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { type FindingKind, FINDINGS } from '@shared/vocabulary/checkup'
 import { isPlain, missingIn, placeIn } from '../experiments/experiment'
 import { findingOf } from '../experiments/metrics'

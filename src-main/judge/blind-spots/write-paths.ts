@@ -1,6 +1,6 @@
 /** Follows each request that writes along the links that may carry its changes. */
 import { isIn } from '@shared/run/figures/fault-spans'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { reachFrom } from '../exercise'
 import type { Interval } from '../intervals'
 import { countIn, type SeenLink, unseenIn } from '../links/seen'

@@ -3,7 +3,7 @@ import type { Plan } from '@shared/plan/plan'
 import { namedServices } from '@shared/services/names'
 import { callLinks, entryNodes, independentNodes, isSpare, memberLinks } from '@shared/plan/topology/services'
 import type { TruthRow } from '@shared/run/figures/diagnosis'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 
 const CLIENT = 'client'
 

@@ -6,7 +6,7 @@
  * account for are counted, so both figures are lower bounds.
  */
 import type { Plan } from '@shared/plan/plan'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { traitsOf } from '@shared/protocols/protocols'
 import { ascending } from '@shared/stats/quantiles'
 import type { FaultFinding } from '../faults'

@@ -5,7 +5,8 @@
  * counted, and compared with those that the same requests cause in the baseline. A statement that fails changes which
  * others follow, as a `ROLLBACK` does. So on a link to a database, only the statement that was given up is counted.
  */
-import { endsOf, type SeenTimeout } from '@shared/run/figures/impact'
+import type { SeenTimeout } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { Interval } from '../intervals'
 import { requestsIn } from '../requests'
 import type { TimedCall } from '../timed-run'

@@ -2,7 +2,7 @@
 import { findFault } from '@shared/plan/faults'
 import { traitsOf } from '@shared/protocols/protocols'
 import { isIn } from '@shared/run/figures/fault-spans'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { newLinesIn } from '@shared/run/figures/new-lines'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
 import { patternOf, type ProcessLine, readsAsTrouble } from '@shared/run/records/logs'

@@ -5,7 +5,7 @@
 import type { LifeCycleMetric } from '@shared/plan/expectations/life-cycle'
 import type { Plan } from '@shared/plan/plan'
 import { serviceOf } from '@shared/plan/topology/services'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { type FaultResult, ranElsewhere } from '@shared/run/report'
 import { meantStatus } from '@shared/protocols/rpc/errors'
 import { gapsBetween, type Interval, roundToUs } from '../intervals'

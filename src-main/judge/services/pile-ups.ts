@@ -1,6 +1,6 @@
 /** Finds where requests, calls or new connections piled up, compared with their peak in the baseline. */
 import { isIn } from '@shared/run/figures/fault-spans'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
 import { ascending } from '@shared/stats/quantiles'
 import { type Interval, lengthMs } from '../intervals'

@@ -7,7 +7,7 @@
  */
 import { sendable } from '@shared/workload/workload'
 import { isIn } from '@shared/run/figures/fault-spans'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { ServiceFact } from '@shared/run/figures/service-facts'
 import type { PlanService } from '@shared/services/service'
 import { inForce } from '../faults'

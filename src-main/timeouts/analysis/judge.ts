@@ -62,7 +62,7 @@ export function judgeTimeouts(
       ...(early ? [{ sentence: early }] : []),
       ...failedRequests(section.requests, survey),
       ...wanted.flatMap((link) =>
-        gapsOf(link, links, survey, isComplete, isBrief).map((sentence) => ({ link, sentence })),
+        gapsOf(link, links, survey, isComplete, section).map((sentence) => ({ link, sentence })),
       ),
     ],
     ...(isBrief && { uses: measureUses(survey, wanted) }),
@@ -133,10 +133,11 @@ function gapsOf(
   links: readonly LinkTimeouts[],
   survey: Survey,
   isComplete: boolean,
-  isBrief: boolean,
+  section: TimeoutsSection,
 ): Message[] {
+  const isBrief = section.ask === 'failures'
   const targets = survey.targets.filter((target) => target.link === link)
-  if (targets.length === 0) return [isComplete ? whyUnreached(link, survey) : say.endedBefore(link)]
+  if (targets.length === 0) return [isComplete ? whyUnreached(link, survey, section.requests) : say.endedBefore(link)]
   const { calls = [], protocol, idle } = links.find((one) => one.link === link) ?? {}
   // A brief measurement doesn't ask for the timeout of a call that ends with its outer call.
   const showsWait = (call: CallTimeouts): boolean => showsOwnWait(call) || (isBrief && call.waits.answer !== undefined)
@@ -156,9 +157,10 @@ function gapsOf(
   ]
 }
 
-function whyUnreached(link: string, { requests }: Survey): Message {
-  const calls = [...requests.values()].flatMap(({ traces }) => traces.flatMap((trace) => trace.calls))
-  return calls.some((call) => call.link === link && !call.isLogin) ? say.rareLink(link) : say.unusedLink(link)
+function whyUnreached(link: string, { requests, background }: Survey, listed: readonly string[]): Message {
+  const calls = listed.flatMap((name) => requests.get(name)!.traces.flatMap((trace) => trace.calls))
+  const isRare = calls.some((call) => call.link === link && !call.isLogin && !background.has(keyOf(call)))
+  return isRare ? say.rareLink(link) : say.unusedLink(link)
 }
 
 function whyUntimed(target: Target, { asked }: Survey, isComplete: boolean): Message {

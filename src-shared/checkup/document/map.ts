@@ -1,7 +1,7 @@
 /** The map of a check-up, with a mark for each weakness. */
 import { grammar, texts } from '../../languages'
 import type { Block } from '../../result/document'
-import { endsOf } from '../../run/figures/impact'
+import { endsOf } from '../../vocabulary/links'
 import type { CallGraph } from '../../services/service'
 import type { Checkup } from '../checkup'
 import { weaknessTone } from '../harm'

@@ -5,7 +5,7 @@ export const exercise = {
   state: 'not exercised',
   remark: '(not exercised)',
   /** @param why a reason, which begins with the state because it also stands alone in tables and `--json` */
-  ofFault: (fault: string, why: string) => `${fault} was not exercised (${why.replace(/^Not exercised: /, '')})`,
+  ofFault: (fault: string, why: string) => `${fault} was not exercised: ${why.replace(/^Not exercised: /, '')}`,
   noCallTo: (nodes: readonly string[]) =>
     `Not exercised: no call to ${listed(nodes)} was seen just before the fault or during it`,
   noRequestTo: (service: string) => `Not exercised: no request was seen to lead to ${service}, and none shows its work`,

@@ -31,10 +31,10 @@ export const results = {
     /** the first line on the terminal, and `summary` in `report.json` */
     summary: (headline: string, reason: string) => `${headline}: ${reason}`,
     named: (metric: string, about: string[]) => [metric, ...about].join(' '),
-    /** what an expectation is about, after its metric: "recovery of crash-1", "latency.p99 in faults of writes" */
+    /** what an expectation is about, after its metric: "recovery for the crash of n1", "latency.p99 in faults of writes" */
     about: {
-      fault: (fault: string) => `of ${fault}`,
-      after: (fault: string) => `after ${fault}`,
+      fault: (id: string) => `of ${id}`,
+      forFault: (fault: string) => `for ${fault}`,
       during: (fault: string) => `during ${fault}`,
       phase: (phase: string) => `in ${phase}`,
       op: (op: string) => (op === 'read' || op === 'write' ? `of ${op}s` : `for ${op}`),

@@ -10,7 +10,8 @@ export const story = {
     `The load starts on ${plural(nodes, 'node')}.${leader === null ? '' : ` ${leader} is the leader.`}`,
   fault: (name: string, targets: readonly string[]) =>
     `${capital(name)} begins${targets.length === 0 ? '' : ` on ${few(targets)}`}.`,
-  faultEnded: (name: string) => `${capital(name)} ends.`,
+  faultEnded: (name: string, targets: readonly string[]) =>
+    `${capital(name)} ends${targets.length === 0 ? '' : ` on ${few(targets)}`}.`,
   clients: {
     failed: 'Clients see requests fail.',
     waiting: 'Clients have been waiting for more than a second.',

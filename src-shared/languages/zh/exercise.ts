@@ -5,7 +5,7 @@ import { leading, listed } from './grammar'
 export const exercise: typeof en.exercise = {
   state: '未触发',
   remark: '（未触发）',
-  ofFault: (fault, why) => `${leading(fault)}未被触发（${why.replace(/^故障未被触发：/, '')}）`,
+  ofFault: (fault, why) => `${leading(fault)}未被触发：${why.replace(/^故障未被触发：/, '')}`,
   noCallTo: (nodes) => `故障未被触发：故障前夕和故障期间都没有看到调用到达 ${listed(nodes)}`,
   noRequestTo: (service) => `故障未被触发：没有看到请求通向 ${service}，也没有请求反映它的工作`,
   workUnchecked: (worker, links) =>

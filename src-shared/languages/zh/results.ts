@@ -48,7 +48,7 @@ export const results: typeof en.results = {
     named: (metric, about) => (about.length === 0 ? metric : `${metric}（${about.join('，')}）`),
     about: {
       fault: (fault) => fault,
-      after: (fault) => `${leading(fault)}之后`,
+      forFault: (fault) => fault,
       during: (fault) => `${leading(fault)}期间`,
       phase: (phase) => `${phases[phase as keyof typeof phases] ?? phase}阶段`,
       op: (op) => (op === 'read' ? '读请求' : op === 'write' ? '写请求' : op),

@@ -8,7 +8,7 @@ const few = (names: readonly string[]): string =>
 export const story: typeof en.story = {
   start: (nodes, leader) => `开始向 ${nodes} 个节点施加负载${leader === null ? '' : `，leader 是 ${leader}`}。`,
   fault: (name, targets) => `注入故障：${name}${targets.length === 0 ? '' : `，作用于 ${few(targets)}`}。`,
-  faultEnded: (name) => `${name}结束。`,
+  faultEnded: (name, targets) => `${name}结束${targets.length === 0 ? '' : `（${few(targets)}）`}。`,
   clients: {
     failed: '客户端出现请求失败。',
     waiting: '客户端有请求等待超过 1 秒。',

@@ -1,7 +1,7 @@
 /** The texts of studies: their progress, comparisons by a figure, and searches for a breaking point. */
 import type { Situation, StudyKind } from '../../vocabulary/studies'
 import type * as en from '../en/studies'
-import { listed } from './grammar'
+import { leading, listed } from './grammar'
 
 const names: Record<StudyKind, string> = {
   repeat: '重复运行',
@@ -122,7 +122,7 @@ export const studies: typeof en.studies = {
     tryOther: '从这些取值看不出该往哪个方向调：请改为对比别的参数，或者确认这个阈值是否可能达到。',
     missing: (situation, unjudged) => `不推荐超时：${lack(situation, unjudged)}。`,
     unfelt: (situation, faults) =>
-      `不推荐超时：${listed(faults)}没有让任何请求变慢或失败，看不到${costs[situation]}。请把故障注入到这个超时所等待的对象上。`,
+      `不推荐超时：${leading(listed(faults))}没有让任何请求变慢或失败，看不到${costs[situation]}。请把故障注入到这个超时所等待的对象上。`,
     otherTests: (paths) => `不作推荐，因为各组测试的 ${listed(paths)} 不同。`,
     otherFaults: '这些配置的故障不同。排名靠前可能只是故障更轻，并不代表设置更好。',
   },

@@ -1,5 +1,6 @@
 /** Decides which links are to blame for what users suffered during a fault. */
-import { endsOf, type LinkPeriod } from '../../run/figures/impact'
+import type { LinkPeriod } from '../../run/figures/impact'
+import { endsOf } from '../../vocabulary/links'
 import { type ProcessFacts, SLOW_MS } from './facts'
 import type { FaultFacts } from './faults'
 

@@ -2,7 +2,7 @@
 import { message } from '../../languages/message'
 import type { Message, Text } from '../../languages/text'
 import type { Fault } from '../../plan/faults'
-import { endsOf } from '../../run/figures/impact'
+import { endsOf } from '../../vocabulary/links'
 import type { FaultRecord, FaultResult } from '../../run/report'
 import type { FaultFacts } from '../facts/faults'
 import { spaced } from '../words/numbers'

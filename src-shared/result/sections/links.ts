@@ -2,7 +2,8 @@
 import { grammar, texts, words } from '../../languages'
 import { translated } from '../../languages/translated'
 import { unreadSentences } from '../../protocols/unread'
-import { endsOf, hasCalls, linkTraits, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
+import { hasCalls, linkTraits, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
+import { endsOf } from '../../vocabulary/links'
 import type { Report, ReportModel } from '../../run/report'
 import { linkTitle } from '../charts/link-charts'
 import {

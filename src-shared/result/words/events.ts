@@ -6,7 +6,7 @@ import type { DrillEntry } from '../../run/drills/drill'
 import type { Calibration, EventDetails, RunEventKind } from '../../run/records/event'
 import type { Timeline } from '../../run/timeline'
 import { alertMessage, windowOf } from './alert-text'
-import { nameAndRest } from './fault-name'
+import { nameAndOtherTargets } from './fault-name'
 import { count, rate } from './numbers'
 import { sizeMessage } from './size'
 import { endOfWarmUp, loweredLoad } from './warm-up'
@@ -162,7 +162,7 @@ function roleSentence({ node, role, term, leader, poll }: Of<'role'>): Message |
 
 function faultSentence(event: Of<'fault'>): Message {
   const { stage, size } = event
-  const [name, rest] = nameAndRest(event)
+  const [name, rest] = nameAndOtherTargets(event)
   const sentence =
     stage === 'measured'
       ? say.measured(name, size ? say.size(size.what, sizeMessage(size), size.n) : say.notMeasured)

@@ -42,10 +42,14 @@ export const faultTextInSentence = (id: string, all: readonly NamedFault[]): str
   translated(faultInSentence(id, all))
 
 /** Returns the name of the fault of an event, and the targets that this name leaves out. */
-export const nameAndRest = (fault: NamedFault): [name: Message, rest: string[]] => [
+export const nameAndOtherTargets = (fault: NamedFault): [name: Message, rest: string[]] => [
   faultInWords(fault.id, [fault]),
   namesTargets(fault) ? [] : targetsOf(fault),
 ]
+
+/** Returns the words that relate a figure to its fault, as their key in `opening.expectations`. */
+export const periodOf = ({ metric, during }: { metric: string; during?: string | null | undefined }) =>
+  metric === 'recovery.from_heal' ? 'afterEnd' : during === 'fault' ? 'during' : 'after'
 
 const tenthsOf = ({ effective_ms: ms }: NamedFault): number | null => (ms == null ? null : Math.round(ms / 100) * 100)
 

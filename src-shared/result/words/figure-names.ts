@@ -3,7 +3,7 @@ import { texts } from '../../languages'
 import type { Metric } from '../../plan/expectations/metrics'
 import type { PlannedFault } from '../../plan/faults/planned'
 import type { Spread } from '../../run/studies/run-comparison'
-import { faultText } from './fault-name'
+import { faultText, periodOf } from './fault-name'
 import { duration } from './numbers'
 
 const say = texts.comparisonAnswers
@@ -15,9 +15,9 @@ type Scoped = Pick<Spread, 'metric'> & { [Key in Scope]?: Spread[Key] | null }
 
 /** Returns a name such as "longest response time for browse during the freeze of stock". */
 export function figureName(figure: Scoped, faults: readonly PlannedFault[] = []): string {
-  const { metric, fault, during, phase, op, group, slo, check, link } = figure
+  const { metric, fault, phase, op, group, slo, check, link } = figure
   const { scope } = say
-  const time = metric === 'recovery.from_heal' ? 'afterEnd' : during === 'fault' ? 'during' : 'after'
+  const time = periodOf(figure)
   return say.figure(names[metric as Metric] ?? metric, [
     ...[check, slo].flatMap((name) => (name ? scope.named(name) : [])),
     ...(link ? [scope.link(link.replace('->', ' → '))] : []),

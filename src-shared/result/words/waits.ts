@@ -1,7 +1,8 @@
 /** Says how long a service waited for another one. Results and check-ups use it. */
 import { message } from '../../languages/message'
 import type { Message } from '../../languages/text'
-import { endsOf, hasCalls, linkTraits, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
+import { hasCalls, linkTraits, type LinkPeriod, type LinkResult } from '../../run/figures/impact'
+import { endsOf } from '../../vocabulary/links'
 
 const say = message.impact.links
 

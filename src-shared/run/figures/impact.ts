@@ -3,8 +3,6 @@ import type { UnreadFields } from '../../protocols/unread'
 import { type ProtocolName, type ProtocolTraits, traitsOf } from '../../protocols/protocols'
 import type { Times } from './response'
 
-export { endsOf } from '../../vocabulary/links'
-
 /** How many requests were bad for one reason: the `error` of their operation, or `LATE`. */
 export interface ErrorCount {
   error: string

@@ -147,7 +147,7 @@ describe('the recovery is that of the result', () => {
     ],
     [
       { not_shown: 'Not exercised: no call came', unexercised: true },
-      ['The crash of n1 was not exercised (no call came).'],
+      ['The crash of n1 was not exercised: no call came.'],
     ],
     [{ effective_ms: null }, []],
   ])('%j', (changes, lines) => {

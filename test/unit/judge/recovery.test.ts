@@ -331,7 +331,7 @@ describe('a service that was bad before the fault', () => {
         fault: { onset_ms: null, restored_ms: null, good_before: 0 },
       })
       expect(found.text).toContain(
-        'INCONCLUSIVE: No expectation could be decided: no value for recovery after the crash of n1; the service was bad before the fault (0.00 % of the requests were good).',
+        'INCONCLUSIVE: No expectation could be decided: no value for recovery for the crash of n1; the service was bad before the fault (0.00 % of the requests were good).',
       )
     }
   })

@@ -216,7 +216,7 @@ describe('what was not compared', () => {
     const plans = [gatePlan('plan.yaml', model.result, given)]
     const gate = { answer: plans[0]!.answer, summary: gateSummary(plans), seconds: 1, plans }
     expect(gate).toMatchObject({ answer: 'passed', summary: `The plan passed. ${summary}` })
-    expect(markdownOf(describeGate(gate, [model]))).toContain(reason.replace('of crash-1', 'after the crash of n2'))
+    expect(markdownOf(describeGate(gate, [model]))).toContain(reason.replace('of crash-1', 'for the crash of n2'))
     expect(renderGateJunit(plans, [model])).toContain(reason)
     const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     vi.stubEnv('GITHUB_ACTIONS', 'true')

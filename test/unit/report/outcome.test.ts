@@ -104,7 +104,7 @@ it('an inconclusive run says what could not be decided, and why', () => {
   const sentence = (of: Partial<Report>) =>
     summaryOf({ ...report, verdict: 'INCONCLUSIVE', faults: [], slos: [], ...of })
   expect(sentence({ expectations: open.slice(0, 2), faults: report.faults })).toBe(
-    'INCONCLUSIVE: No expectation could be decided: no value for availability, recovery after the crash of n2.',
+    'INCONCLUSIVE: No expectation could be decided: no value for availability, recovery for the crash of n2.',
   )
   expect(sentence({ faults: without(5) })).toMatch(
     /^INCONCLUSIVE: 4 of 4 expectations were met, but the fault “crash-1” has no confirmed effect .*; 2 other faults have none either\.$/,

@@ -18,7 +18,7 @@ describe('the result of ten runs, of which one failed', () => {
     const { result } = nineOfTen
     expect(result).toMatchObject({ held: 9, not_held: 1, of: 10, verdict: 'NOT_HELD', valid: true })
     expect(result.summary).toBe(
-      'The expectations were not met in 1 of 10 runs: recovery after the crash of n2 missed once.',
+      'The expectations were not met in 1 of 10 runs: recovery for the crash of n2 missed once.',
     )
     expect(result.runs.map(({ run }) => run).slice(0, 2)).toEqual(['run-10', 'run-1'])
   })
@@ -26,7 +26,7 @@ describe('the result of ten runs, of which one failed', () => {
   it('names no node if the runs have hit different ones', () => {
     const faults = runOf(2, 100).faults.map((one) => ({ ...one, targets: ['n3'] }))
     const { summary } = repeated([runOf(1, 2_400), runOf(2, 100, { faults })]).result
-    expect(String(summary)).toContain('recovery after the crash missed once')
+    expect(String(summary)).toContain('recovery for the crash missed once')
   })
 
   /**

@@ -64,7 +64,7 @@ it.each([
 
 it('an expectation names its fault in words, and by its id only as a key', () => {
   const one = { metric: 'recovery', fault: 'crash-1' }
-  expect(String(expectationName(one, [crash('crash-1', 'n1', 0)]))).toBe('recovery after the crash of n1')
+  expect(String(expectationName(one, [crash('crash-1', 'n1', 0)]))).toBe('recovery for the crash of n1')
   expect(String(expectationName(one))).toBe('recovery of crash-1')
 })
 
@@ -80,8 +80,8 @@ it('a sentence says once that a fault was not exercised', () => {
   const name = faultInWords('a', [crash('a', 'db', 0)])
   const sentence = message.exercise.ofFault(name, message.exercise.noCallTo(['db']))
   expect([String(sentence), inChinese(sentence)]).toEqual([
-    'the crash of db was not exercised (no call to db was seen just before the fault or during it)',
-    'db 的崩溃未被触发（故障前夕和故障期间都没有看到调用到达 db）',
+    'the crash of db was not exercised: no call to db was seen just before the fault or during it',
+    'db 的崩溃未被触发：故障前夕和故障期间都没有看到调用到达 db',
   ])
 })
 

@@ -1,6 +1,6 @@
 /** The weaknesses in which a process ends by itself: at its start, or when something else is broken. */
 import { message } from '@shared/languages/message'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { Exit } from '@shared/run/figures/service-facts'
 import { placeIn } from '../../experiments/experiment'
 import { judgedFault } from '../../judged'

@@ -1,7 +1,8 @@
 /** The weaknesses of a link whose damage outlasts its fault although all processes run. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { endsOf, type RequestImpact } from '@shared/run/figures/impact'
+import type { RequestImpact } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { CauseKind } from '@shared/vocabulary/checkup'
 import { promisesOf } from '../../base-plan'
 import { isPlain } from '../../experiments/experiment'

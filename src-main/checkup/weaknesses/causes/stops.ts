@@ -1,7 +1,7 @@
 /** The weaknesses that show when the lab stops a process: it loses what it held, or it stops or starts badly. */
 import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import type { CauseKind } from '@shared/vocabulary/checkup'
 import { type CheckedMetric, checkOf } from '../../experiments/metrics'
 import { isWorker } from '../../paths'

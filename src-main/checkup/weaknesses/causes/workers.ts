@@ -1,6 +1,6 @@
 /** The weaknesses that no user notices at first: a worker or a subscriber still runs, but no longer gets anything. */
 import { message } from '@shared/languages/message'
-import { endsOf } from '@shared/run/figures/impact'
+import { endsOf } from '@shared/vocabulary/links'
 import { calleesOf, only } from '../broken'
 import { onEachLink, onEachService, withMetric } from '../cause'
 import { missingEffects } from '../evidence'
