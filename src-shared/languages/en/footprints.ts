@@ -136,7 +136,7 @@ export const footprints = {
     failedButDone: (answer: string, second: string) =>
       `The user got ${answer} although the work was done, and then ${second} for the same request.`,
     alwaysTwice:
-      'Any repeat does that, also without a fault. If that is acceptable, declare it as intended with byRepeat.',
+      'Any repeat does that, also without a fault. If that does no harm, or no client ever repeats this request, accept it as intended.',
     stillLacking: (watchedMs: number, effects: readonly string[]) =>
       `After ${duration(watchedMs)}, ${listed(effects)}.`,
     half: (answer: string, present: readonly string[], absent: readonly string[]) =>
@@ -229,7 +229,7 @@ export const footprints = {
     atStart: (service: string, call: string) =>
       `${service} sent ${call} while it was starting, and may do so at each start.`,
     otherCalls: (calls: readonly string[]) =>
-      `The fault also led to ${listed(calls)}. If that makes up for it, declare it as intended with undoneBy.`,
+      `The fault also led to ${listed(calls)}. If that makes up for it, accept it as intended. In the description, the key undoneBy names such a call.`,
     waiting: (tables: readonly string[]) =>
       `Something is left in ${listed(tables)}. If that is work for later, raise callByCall.settle.`,
   },

@@ -109,7 +109,8 @@ export const footprints: typeof en.footprints = {
     gotTwo: (answer, second) => `用户得到的结果是${answer}，重发同一请求后是${second}。`,
     doubled: (effects) => `最终 ${effects.join('，')}。`,
     failedButDone: (answer, second) => `操作已经完成，用户得到的结果却是${answer}；重发同一请求后是${second}。`,
-    alwaysTwice: '即使没有故障，重发请求也会如此。如果这可以接受，请在 intended 中用 byRepeat 声明。',
+    alwaysTwice:
+      '即使没有故障，重发请求也会如此。如果这没有害处，或者客户端从不重发这个请求，可以把它作为预期行为接受。',
     stillLacking: (watchedMs, effects) => `等待 ${duration(watchedMs)} 后，${effects.join('，')}。`,
     half: (answer, present, absent) =>
       `用户得到的结果是${answer}。此时 ${present.join('，')}${absent.length === 0 ? '' : `，但 ${absent.join('，')}`}。`,
@@ -185,7 +186,7 @@ export const footprints: typeof en.footprints = {
     onlyCalls: (services) => `Faultline 只看到这些调用到达了 ${listed(services)}，看不到它们在那里做了什么。`,
     atStart: (service, call) => `${service} 是在启动过程中发出 ${call} 的，也可能每次启动都会这样做。`,
     otherCalls: (calls) =>
-      `这个故障还引发了 ${listed(calls)}。如果这已经弥补了问题，请在 intended 中用 undoneBy 声明。`,
+      `这个故障还引发了 ${listed(calls)}。如果这已经弥补了问题，可以把它作为预期行为接受。在系统描述中，用 undoneBy 指明这个调用。`,
     waiting: (tables) => `${listed(tables)} 中还有残留。如果那是稍后才处理的工作，请调大 callByCall.settle。`,
   },
   remedies: {
