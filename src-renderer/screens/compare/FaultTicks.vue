@@ -10,12 +10,13 @@ import { placeLabel } from '../live/placeMenu'
 const SLOW_MS = { min: 1, max: 10_000 }
 
 const say = t.study.faults
+const effects = computed(() => FAULT_EFFECTS.filter((effect) => question.offered.some((one) => one.effect === effect)))
 const rows = computed(() =>
   Array.from(
     Map.groupBy(question.offered, ({ caller, callee }) =>
       placeLabel(caller === null ? callee : { from: caller, to: callee }),
     ),
-    ([link, faults]) => ({ link, cells: FAULT_EFFECTS.map((effect) => faults.find((one) => one.effect === effect)) }),
+    ([link, faults]) => ({ link, cells: effects.value.map((effect) => faults.find((one) => one.effect === effect)) }),
   ),
 )
 
@@ -32,7 +33,7 @@ function storeLatency(event: Event): void {
     <thead>
       <tr>
         <th scope="col">{{ say.link }}</th>
-        <th v-for="effect in FAULT_EFFECTS" :key="effect" scope="col">{{ say.effects[effect] }}</th>
+        <th v-for="effect in effects" :key="effect" scope="col">{{ say.effects[effect] }}</th>
       </tr>
     </thead>
     <tbody>

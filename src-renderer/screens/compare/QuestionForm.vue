@@ -44,6 +44,12 @@ const expectations = computed(() =>
 )
 const links = computed(() => (plan.value ? countedLinks(plan.value.cluster) : []))
 
+/** Sentences call both kinds of response time the same, but a list has to tell them apart. */
+function labelOf(metric: Metric): string {
+  const name = texts.comparisonAnswers.column(figureName({ metric }), null)
+  return metric.startsWith('latency.') ? t.study.withTimeouts(name) : name
+}
+
 function exampleOf(path: string): string {
   const value = values.value.find((one) => one.path === path)?.value
   return value ? t.study.example(value) : t.study.noExample
@@ -129,7 +135,7 @@ const problems = computed(() =>
             {{ t.study.figure }}
             <select v-model="metric">
               <option v-for="name in figures" :key="name" :value="name" :title="translated(metrics[name].help)">
-                {{ texts.comparisonAnswers.column(figureName({ metric: name }), null) }}
+                {{ labelOf(name) }}
               </option>
             </select>
           </label>
@@ -179,8 +185,8 @@ const problems = computed(() =>
           {{ translated(problem.message) }}
           <span v-if="problem.suggestion" class="soft">→ {{ translated(problem.suggestion) }}</span>
         </p>
-        <p v-if="ready?.kind === 'figures'">
-          {{ texts.grammar.separate(ready.configurations.map(({ name }) => name)) }}
+        <p v-if="ready?.kind === 'figures'" class="configurations">
+          {{ ready.configurations.map(({ name }) => name).join('\n') }}
         </p>
         <div v-if="question.missing.length > 0" class="in-column gap-2" role="status">
           <p v-for="{ situation, unjudged } in question.missing" :key="situation" class="caution">
@@ -215,6 +221,10 @@ const problems = computed(() =>
 
 .varied label {
   grid-column: 1;
+}
+
+.configurations {
+  white-space: pre-line;
 }
 
 .expectations {

@@ -51,6 +51,7 @@ export const study = {
   },
   example: (value: string) => `separated by commas; now ${value}`,
   noExample: 'separated by commas',
+  withTimeouts: (figure: string) => `${figure} (a failure counts as a timeout)`,
   addField: 'Vary something else too',
   removeField: (n: number) => `Remove what varies (${n})`,
   searched: 'What to vary',

@@ -52,6 +52,7 @@ export const study: typeof en.study = {
   },
   example: (value) => `用逗号分隔；当前为 ${value}`,
   noExample: '用逗号分隔',
+  withTimeouts: (figure) => `${figure}（失败按超时计）`,
   addField: '再对比一个参数',
   removeField: (n) => `删除参数 ${n}`,
   searched: '要改变的参数',
