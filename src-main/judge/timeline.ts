@@ -4,7 +4,7 @@ import { faultOf } from '@shared/plan/faults'
 import type { Plan } from '@shared/plan/plan'
 import { sentenceOf } from '@shared/result/words/events'
 import type { DeclaredResult } from '@shared/run/figures/declared-checks'
-import type { AlertResult } from '@shared/run/figures/slo'
+import { type AlertResult, timeLimitOf } from '@shared/run/figures/slo'
 import type { RunEventKind } from '@shared/run/records/event'
 import { ranElsewhere } from '@shared/run/report'
 import type { LogEntry, Span, Timeline } from '@shared/run/timeline'
@@ -81,6 +81,7 @@ export function buildTimeline({
     })),
     ...(violations.length > 0 && { violations }),
     leadership: leaderless === null ? [] : leadershipSpans(leaderless, shown),
+    timeLimitMs: timeLimitOf(plan),
     ...chartBins(run.requests, good, shown),
     log: logOf(withEffects(run.events, faults)),
   }

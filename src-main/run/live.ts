@@ -11,7 +11,7 @@ import { namedServices } from '@shared/services/names'
 import { carriesData, dials, independentNodes, isSpare } from '@shared/plan/topology/services'
 import { Elections } from '@shared/run/figures/elections'
 import { linkName } from '@shared/vocabulary/links'
-import { objectiveOf } from '@shared/run/figures/slo'
+import { objectiveOf, timeLimitOf } from '@shared/run/figures/slo'
 import { innerOf, type InnerSample, type RunEvent } from '@shared/run/records/event'
 import type { Phase } from '@shared/vocabulary/runs'
 import type { FaultInForce } from '@shared/run/in-force'
@@ -131,6 +131,7 @@ export class LiveView {
       ...(source.deployable && !source.isDrill && { deployable: source.deployable }),
       links: linksOf(source),
       ...source.load.services.now(),
+      timeLimitMs: timeLimitOf(source.plan),
       load: {
         ok: load.ok,
         fail: load.fail,
@@ -205,17 +206,12 @@ export class LiveView {
     if (leader || this.leaderAtMs === null) this.leaderAtMs = nowMs
     const { servedMs } = source.load
     const unservedMs = servedMs === null ? null : nowMs - servedMs
-    const objective = objectiveOf(source.plan)
+    const users = { availability, objective: objectiveOf(source.plan), timeLimitMs: timeLimitOf(source.plan) }
     // A trainee is told what users see, and has to find the reason.
-    if (source.isDrill)
-      return this.held.update(nowMs, stateOfServices({ down: [], leaderless: null, availability, objective }))
+    if (source.isDrill) return this.held.update(nowMs, stateOfServices({ down: [], leaderless: null, ...users }))
     if (!has(source.plan, 'quorum'))
-      return this.held.update(
-        nowMs,
-        stateOfServices({ ...troublesOf(source, nowMs - this.leaderAtMs), availability, objective }),
-      )
-    if (!source.isLed)
-      return this.held.update(nowMs, stateWithoutLeader({ ...quorumOf(source), availability, unservedMs, objective }))
+      return this.held.update(nowMs, stateOfServices({ ...troublesOf(source, nowMs - this.leaderAtMs), ...users }))
+    if (!source.isLed) return this.held.update(nowMs, stateWithoutLeader({ ...quorumOf(source), ...users, unservedMs }))
     return this.held.update(
       nowMs,
       serviceStateOf({
@@ -223,9 +219,8 @@ export class LiveView {
         leader: leader && { node: leader.id, isCutFromClients: isCutFromClients(source, leader.id) },
         leaderlessMs: nowMs - this.leaderAtMs,
         elections: this.series.update(nowMs, this.elections.count),
-        availability,
+        ...users,
         unservedMs,
-        objective,
       }),
     )
   }

@@ -35,6 +35,8 @@ export interface ServiceReadings {
   unservedMs: number | null
   /** lowest availability of a healthy service, 0…1 */
   objective: number
+  /** the time after which an answer is late; absent = there is no limit */
+  timeLimitMs?: number | undefined
 }
 
 /**
@@ -60,20 +62,20 @@ export function serviceStateOf(now: ServiceReadings): ServiceState {
 
 /** The same for a system in which no node leads. */
 export function stateWithoutLeader(
-  now: Pick<ServiceReadings, 'voters' | 'running' | 'availability' | 'unservedMs' | 'objective'>,
+  now: Pick<ServiceReadings, 'voters' | 'running' | 'availability' | 'unservedMs' | 'objective' | 'timeLimitMs'>,
 ): ServiceState {
   const { voters, running, availability, unservedMs, objective } = now
   const isOut = isNearlyAllBad(availability) || (running === 0 && (unservedMs === null || unservedMs >= SILENCE_MS))
   if (!isOut && (availability === null || availability >= objective)) return { state: 'SERVING', reason: '' }
   return {
     state: isOut ? 'NOT SERVING' : 'DEGRADED',
-    reason: running < voters ? say.nodesRunning(running, voters) : badShare(availability),
+    reason: running < voters ? say.nodesRunning(running, voters) : badShare(now),
   }
 }
 
 /** The same for services. Only the users' requests decide, since a dependency may be optional. */
 export function stateOfServices(
-  now: Pick<ServiceReadings, 'availability' | 'objective'> & {
+  now: Pick<ServiceReadings, 'availability' | 'objective' | 'timeLimitMs'> & {
     /** nodes whose process has ended */
     down: readonly string[]
     /** the service that is a cluster, and how long it has had no leader; null = there is none */
@@ -82,7 +84,7 @@ export function stateOfServices(
 ): ServiceState {
   const { availability, objective, down, leaderless } = now
   if (availability === null || availability >= objective) return { state: 'SERVING', reason: '' }
-  const share = badShare(availability)
+  const share = badShare(now)
   const reason =
     leaderless && leaderless.forMs >= LEADERLESS_MS
       ? say.serviceWithoutLeader(share, leaderless.service, leaderless.forMs)
@@ -92,7 +94,8 @@ export function stateOfServices(
   return { state: isNearlyAllBad(availability) ? 'NOT SERVING' : 'DEGRADED', reason }
 }
 
-const badShare = (availability: number | null): Message => say.badRequests(Math.ceil((1 - (availability ?? 1)) * 100))
+const badShare = ({ availability, timeLimitMs }: Pick<ServiceReadings, 'availability' | 'timeLimitMs'>): Message =>
+  say.badRequests(Math.ceil((1 - (availability ?? 1)) * 100), timeLimitMs ?? null)
 
 /** Returns the first cause that applies. Each cause explains those after it. */
 function reasonOf(now: ServiceReadings, hasQuorum: boolean): Message {
@@ -104,7 +107,7 @@ function reasonOf(now: ServiceReadings, hasQuorum: boolean): Message {
   if (!leader) return say.noLeader(now.leaderlessMs)
   if (leader.isCutFromClients) return say.leaderCutOff(leader.node)
   if (availability === 0) return say.allBad(leader.node, now.unservedMs)
-  return badShare(availability)
+  return badShare(now)
 }
 
 const SEVERITY: readonly ServiceLevel[] = ['SERVING', 'DEGRADED', 'NOT SERVING']

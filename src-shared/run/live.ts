@@ -110,6 +110,8 @@ export const liveFrame = z.object({
       rttMs: z.number().nullable(),
     }),
   ),
+  /** the time after which an answer is late; absent = there is no limit */
+  timeLimitMs: z.number().optional(),
   /** requests that ended in the last second */
   load: z.object({
     ok: z.number(),

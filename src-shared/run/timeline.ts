@@ -34,6 +34,8 @@ export interface Timeline {
   violations?: { check: string; count: number; fromMs: number; toMs: number }[]
   /** whether there was a leader acknowledged by a quorum; empty if no node of the system leads */
   leadership: Span<'led' | 'none'>[]
+  /** the time after which an answer was late; absent = there was no limit, or an earlier version stored the result */
+  timeLimitMs?: number | undefined
   bins: {
     widthMs: number
     startMs: number[]

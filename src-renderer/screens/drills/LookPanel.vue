@@ -63,12 +63,7 @@ function copy(): void {
     <TabsContent value="nodes" class="content in-column gap-1 grow"><NodeGraphs :frame="frame" /></TabsContent>
     <TabsContent value="calls" class="content scrolling in-column gap-2 grow">
       <LiveTable class="rigid" :table="callsTable(frame.calls)" :name="say.links" :widths="WIDTHS" />
-      <LiveTable
-        class="rigid"
-        :table="requestsTable(frame.requests)"
-        :name="say.requests"
-        :widths="WIDTHS.slice(0, 3)"
-      />
+      <LiveTable class="rigid" :table="requestsTable(frame)" :name="say.requests" :widths="WIDTHS.slice(0, 3)" />
       <p class="soft small rigid">{{ say.caption }}</p>
     </TabsContent>
     <TabsContent value="changes" class="content scrolling in-column gap-3 grow">

@@ -148,7 +148,8 @@ export const lab = {
   service: {
     nodesRunning: (running: number, nodes: number) =>
       `${running} of ${nodes} nodes ${running === 1 ? 'is' : 'are'} running`,
-    badRequests: (percent: number) => `${percent} % of requests failed or are slow`,
+    badRequests: (percent: number, limitMs: number | null) =>
+      `${percent} % of requests failed or ${limitMs ? `took over ${duration(limitMs)}` : 'are slow'}`,
     servicesDown: (effect: string, nodes: readonly string[]) => `${effect}; not running: ${nodes.join(', ')}`,
     serviceWithoutLeader: (effect: string, service: string, ms: number) =>
       `${effect}; ${service} has had no leader for ${seconds(ms)}`,

@@ -1,4 +1,6 @@
 /** Texts about services while they run: the map, and the tables of requests and links. */
+import { duration } from './numbers'
+
 export const liveServices = {
   map: 'Services',
   users: 'users',
@@ -10,7 +12,7 @@ export const liveServices = {
   good: 'Good',
   median: 'Median',
   error: 'Error',
-  late: 'too slow',
+  late: (limitMs: number | null) => (limitMs ? `over ${duration(limitMs)}` : 'too slow'),
   link: 'Link',
   traffic: 'Traffic',
   failed: 'Failed',

@@ -53,7 +53,8 @@ export const opening = {
   users: {
     meanwhile: (hurt: string[], working: string[]) =>
       `Meanwhile, ${listed(hurt)}${working.length === 0 ? '' : `; ${listed(working)} kept working`}.`,
-    late: (name: string, bad: number, all: number) => `${some(bad, all, name)} ${were(bad)} answered too late`,
+    late: (name: string, bad: number, all: number, limitMs: number | null = null) =>
+      `${some(bad, all, name)} ${limitMs ? `took longer than the limit of ${duration(limitMs)}` : `${were(bad)} answered too late`}`,
     failedWith: (name: string, bad: number, all: number, error: string) =>
       `${some(bad, all, name)} failed with “${error}”`,
     bad: (name: string, bad: number, all: number) => `${some(bad, all, name)} failed or took too long`,
@@ -161,6 +162,8 @@ export const opening = {
     general: (advice: string) => `${advice} (General advice, not tested here.)`,
     onLinks: (links: string[], advice: string) => `Look at the calls on ${listed(links)}. ${advice}`,
     fallback: 'If the requests can do without what was broken, give them a fallback.',
+    delayedCalls: (limitMs: number) =>
+      `Make fewer of the delayed calls one after another, or give them a deadline below ${duration(limitMs)} and a fallback.`,
     spare: 'Otherwise, add a spare that can take over.',
     died: (nodes: string[]) => `Find out from the log why ${listed(nodes)} died.`,
     heldButDied: (nodes: string[]) =>

@@ -230,7 +230,8 @@ export const results = {
     actions: {
       clean: 'Run “faultline clean”: the clean-up after this run was incomplete.',
       invalid: 'Remove the cause, then run the plan again with the same seed.',
-      missed: 'Read what happened under “Why?” in the report.',
+      missed:
+        'If this result is acceptable, relax the expectation. If not, fix its cause: “Why?” in the report has the evidence.',
       errored: 'Correct the error above first. Otherwise the next run will probably end in the same way.',
       unfinished: 'Run the plan again to its end.',
       badBefore:

@@ -140,7 +140,7 @@ export const lab: typeof en.lab = {
   },
   service: {
     nodesRunning: (running, nodes) => `${nodes} 个节点中有 ${running} 个在运行`,
-    badRequests: (percent) => `${percent}% 的请求失败或过慢`,
+    badRequests: (percent, limitMs) => `${percent}% 的请求失败或${limitMs ? `耗时超过 ${duration(limitMs)}` : '过慢'}`,
     servicesDown: (effect, nodes) => `${effect}；未运行：${nodes.join('、')}`,
     serviceWithoutLeader: (effect, service, ms) => `${effect}；${service} 已有 ${seconds(ms)} 没有 leader`,
     tooFewVoters: (running, voters) => `没有多数派：${voters} 个投票成员中只有 ${running} 个在运行`,

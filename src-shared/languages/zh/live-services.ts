@@ -1,5 +1,6 @@
 /** Texts about services while they run: the map, and the tables of requests and links. */
 import type * as en from '../en/live-services'
+import { duration } from './numbers'
 
 export const liveServices: typeof en.liveServices = {
   map: '服务',
@@ -12,7 +13,7 @@ export const liveServices: typeof en.liveServices = {
   good: '达标率',
   median: '中位耗时',
   error: '错误',
-  late: '过慢',
+  late: (limitMs) => (limitMs ? `超过 ${duration(limitMs)}` : '过慢'),
   link: '链路',
   traffic: '流量',
   failed: '失败',

@@ -44,7 +44,8 @@ export const opening: typeof en.opening = {
   users: {
     meanwhile: (hurt, working) =>
       `其间，${hurt.join('，')}${working.length === 0 ? '' : `；${listed(working)} 不受影响`}。`,
-    late: (name, bad, all) => `${some(bad, all, name)}响应太慢`,
+    late: (name, bad, all, limitMs = null) =>
+      `${some(bad, all, name)}${limitMs ? `超过了 ${duration(limitMs)} 的时限` : '响应太慢'}`,
     failedWith: (name, bad, all, error) => `${some(bad, all, name)}失败，错误为“${error}”`,
     bad: (name, bad, all) => `${some(bad, all, name)}失败或太慢`,
     others: (kinds) => `另有 ${kinds} 种请求也受到影响`,
@@ -105,7 +106,7 @@ export const opening: typeof en.opening = {
       'response.p999': 'P99.9 响应时间',
       'response.max': '最长响应时间',
       recovery: '恢复时间',
-      'recovery.from_heal': '故障结束后的恢复时间',
+      'recovery.from_heal': '恢复时间',
       caught_up: '追平用时',
       'unavailability.longest': '最长中断',
       'leaderless.longest': '最长无 leader 时间',
@@ -146,6 +147,8 @@ export const opening: typeof en.opening = {
     general: (advice) => `${advice}（一般性建议，未在此验证。）`,
     onLinks: (links, advice) => `请检查 ${listed(links)} 上的调用。${advice}`,
     fallback: '如果请求可以不依赖出故障的部分，就给它们加上降级方案。',
+    delayedCalls: (limitMs) =>
+      `请减少串行发出的受延迟调用，或给它们设置短于 ${duration(limitMs)} 的截止时间，并加上降级方案。`,
     spare: '否则，请增加一个可以接替的备用实例。',
     died: (nodes) => `请从日志中查明 ${listed(nodes)} 崩溃的原因。`,
     heldButDied: (nodes) =>

@@ -20,11 +20,16 @@ export const perSecond = (value: number): string => `${value < 10 ? Number(value
 export const trafficText = ({ perS, bytesPerS }: LiveFrame['calls'][number]): string =>
   perS === null ? `${byteCount(Math.round(bytesPerS))}/s` : perSecond(perS)
 
-export const requestsTable = (requests: LiveFrame['requests']): LiveTable => ({
+export const requestsTable = ({ requests, timeLimitMs }: Pick<LiveFrame, 'requests' | 'timeLimitMs'>): LiveTable => ({
   head: [say.request, say.good, say.median, say.error],
   rows: requests.map(({ name, availability, medianMs, error }) => ({
     id: name,
-    cells: [name, roughShare(availability), duration(medianMs), error === LATE ? say.late : (error ?? '')],
+    cells: [
+      name,
+      roughShare(availability),
+      duration(medianMs),
+      error === LATE ? say.late(timeLimitMs ?? null) : (error ?? ''),
+    ],
     isBad: error !== null,
   })),
 })
@@ -45,8 +50,8 @@ export const callsTable = (calls: LiveFrame['calls']): LiveTable => ({
 })
 
 /** Returns both tables as aligned lines. */
-export const servicesText = ({ requests, calls }: Pick<LiveFrame, 'requests' | 'calls'>): string =>
-  [say.caption, ...[requestsTable(requests), callsTable(calls)].map(tableText)].join('\n\n')
+export const servicesText = (frame: Pick<LiveFrame, 'requests' | 'timeLimitMs' | 'calls'>): string =>
+  [say.caption, ...[requestsTable(frame), callsTable(frame.calls)].map(tableText)].join('\n\n')
 
 export function tableText({ head, rows }: LiveTable): string {
   const lines = [head, ...rows.map(({ cells }) => cells)]

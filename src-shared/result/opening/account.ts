@@ -23,7 +23,7 @@ export function accountOf(model: FactSource, facts = deriveFacts(model)): Messag
   const unconfirmed = withoutEffect(report.faults)
   const news = [
     ...(main ? whatBroke(main, facts) : harmless(report, facts)),
-    (main && usersDuring(main)) ?? usersInAll(report, model),
+    (main && usersDuring(main, model)) ?? usersInAll(report, model),
     ...deaths(facts),
     ...(main ? recovery(main, facts, report) : []),
     ...data(report),
@@ -56,22 +56,24 @@ const HURT_MAX = 2
 const WORKING_MAX = 4
 
 /** Returns what became of each named request during a fault; null = requests have no names, or all were good. */
-function usersDuring({ requests: all }: FaultFacts): Message | null {
+function usersDuring({ requests: all }: FaultFacts, { timeline }: FactSource): Message | null {
   const hurt = all.filter(({ good, total }) => good < total).toSorted((a, b) => a.availability! - b.availability!)
   if (hurt.length === 0) return null
   const working = all.filter(keptWorking).map(({ name }) => name)
   const more = hurt.length > HURT_MAX ? [say.users.others(hurt.length - HURT_MAX)] : []
   return say.users.meanwhile(
-    [...hurt.slice(0, HURT_MAX).map(harmOf), ...more],
+    [...hurt.slice(0, HURT_MAX).map((one) => harmOf(one, timeline.timeLimitMs ?? null)), ...more],
     working.length > WORKING_MAX ? [say.users.otherKinds(working.length)] : working,
   )
 }
 
 /** An error is quoted only if all bad requests had it. */
-function harmOf({ name, total, good, error }: RequestImpact): Message {
+function harmOf({ name, total, good, error }: RequestImpact, limitMs: number | null): Message {
   const bad = total - good
   if (error?.requests !== bad) return say.users.bad(name, bad, total)
-  return error.error === LATE ? say.users.late(name, bad, total) : say.users.failedWith(name, bad, total, error.error)
+  return error.error === LATE
+    ? say.users.late(name, bad, total, limitMs)
+    : say.users.failedWith(name, bad, total, error.error)
 }
 
 function usersInAll(report: LoadReport, { timeline }: FactSource): Message {

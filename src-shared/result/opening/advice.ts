@@ -33,7 +33,7 @@ export function adviceFor(model: FactSource, facts = deriveFacts(model)): Messag
       : message.callReport.next.open
   if (report.timeouts && report.end === 'COMPLETED') return afterMeasuring(report.timeouts, report)
   if (report.timeouts && report.end === 'CANCELED') return message.timeoutReport.next.stopped
-  const steps = afterViolation(report, facts) ?? afterMiss(report, facts)
+  const steps = afterViolation(report, facts) ?? afterMiss(model, facts)
   return steps ? message.grammar.sentences(steps) : withoutMiss(report, facts)
 }
 
@@ -73,11 +73,12 @@ function afterSilence(facts: RunFacts): Message[] {
   return silence ? [say.stopped(silence.service, silence.called)] : []
 }
 
-function afterMiss(report: Report, facts: RunFacts): Message[] | null {
+function afterMiss(model: FactSource, facts: RunFacts): Message[] | null {
+  const { report } = model
   const missed = report.expectations.filter(({ held }) => held === false)
   if (missed.length === 0) return null
   const deaths = deathsBehind(missed, facts)
-  const remedy = missed.map((one) => forMetric(one, report)).find(Boolean) ?? forOutage(missed, report, facts)
+  const remedy = missed.map((one) => forMetric(one, report)).find(Boolean) ?? forOutage(missed, model, facts)
   return [...(afterDeath(deaths, report) ?? [remedy ? say.general(remedy) : actions.missed]), say.again]
 }
 
@@ -125,7 +126,11 @@ const OF_USERS = /^(availability|unavailability|latency|response|recovery|leader
 const OF_TIMES = /^(latency|response)\b/
 
 /** Returns the usual remedy for requests that failed or waited; undefined = the run doesn't suggest one. */
-function forOutage(missed: readonly ExpectationResult[], report: Report, { main }: RunFacts): Message | undefined {
+function forOutage(
+  missed: readonly ExpectationResult[],
+  { report, timeline }: FactSource,
+  { main }: RunFacts,
+): Message | undefined {
   const isOfFault = ({ metric, phase }: ExpectationResult): boolean => OF_USERS.test(metric) && phase !== 'baseline'
   if (main === undefined || main.result.good_before !== undefined || !missed.some(isOfFault)) return undefined
   const { result, record, definition, bad } = main
@@ -140,7 +145,15 @@ function forOutage(missed: readonly ExpectationResult[], report: Report, { main 
   if (record?.family === 'operator' || definition?.isRemedy) return undefined
   if (main.isOnLeader)
     return result.elected_ms ? say.failover : remedyFor('no-failover', { ...report, faults: [result] })
-  return forLinks(main, haveWaited)
+  return forLinks(main, haveWaited) ?? forDelay(main, timeline.timeLimitMs)
+}
+
+/** Returns the remedy for requests that were late because their services sat out a delay on the calls between them. */
+function forDelay({ delay, record, links, requests }: FaultFacts, limitMs: number | undefined): Message | undefined {
+  const isOnUsers = record?.parameters.some(({ name, value }) => name === 'path' && value === 'client')
+  const isSatOut = links.length > 0 && links.every(({ period }) => period.given_up === 0)
+  const areLate = requests.some(({ error }) => error?.error === LATE)
+  return delay && limitMs && !isOnUsers && isSatOut && areLate ? say.delayedCalls(limitMs) : undefined
 }
 
 /** Whether a request was bad because its user had to wait. */

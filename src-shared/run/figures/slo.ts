@@ -90,3 +90,7 @@ export function alertsByRule(alerts: readonly AlertResult[], endMs: number): Ale
 /** Returns the lowest ratio of good requests, 0…1, of a healthy service: the first objective, or else 99 %. */
 export const objectiveOf = ({ slos }: { slos?: readonly { objective: number }[] }): number =>
   slos?.[0]?.objective ?? 0.99
+
+/** Returns the time after which an answer is late: that of the first objective. Undefined = it has no limit. */
+export const timeLimitOf = ({ slos }: { slos: readonly { good: { withinMs: number | null } }[] }): number | undefined =>
+  slos[0]?.good.withinMs ?? undefined

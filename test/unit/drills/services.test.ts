@@ -156,6 +156,7 @@ describe('a live frame', () => {
     expect(link('orders->payments')).toMatchObject({ perS: 2, failedPerS: 0.5, givenUpPerS: 0.5, medianMs: 20 })
     expect(link('stock->cache')).toMatchObject({ perS: null, bytesPerS: 50, medianMs: null })
     expect(servicesText(frame)).toMatch(/orders→payments +2\/s +0.5\/s +0.5\/s +20/)
+    expect(servicesText(frame)).toMatch(/browse .* over 500 ms/)
     expect(frame.links.filter(({ from }) => from === 'cache')).toMatchObject([{ to: 'stock' }])
     expect(view.frame(4e9).calls.find((one) => one.link === 'orders->payments')).toMatchObject({ perS: 0 })
   })
@@ -168,7 +169,7 @@ describe('a live frame', () => {
     source.load.add([operation('browse', 20)], backlog)
     expect(view.frame(1e9).state).toBe('SERVING')
     source.load.add([operation('browse', 900)], backlog)
-    expect(String(view.frame(2e9).reason)).toBe('50 % of requests failed or are slow; not running: cache')
+    expect(String(view.frame(2e9).reason)).toBe('50 % of requests failed or took over 500 ms; not running: cache')
   })
 
   it('of a drill says what users see, and not what is down', () => {
@@ -177,7 +178,7 @@ describe('a live frame', () => {
     cache.lives.started(0)
     cache.state = 'down'
     source.load.add([operation('browse', 20), operation('browse', 900)], backlog)
-    expect(String(view.frame(1e9).reason)).toBe('50 % of requests failed or are slow')
+    expect(String(view.frame(1e9).reason)).toBe('50 % of requests failed or took over 500 ms')
   })
 
   it('of a drill doesn’t tell that a replica is paused', () => {

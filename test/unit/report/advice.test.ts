@@ -20,7 +20,7 @@ const forOrders = (course: (ms: number) => Course | undefined, more: Shop = {}):
 const exit = (node: string, ms: number, expected: boolean, more = {}): RunEvent => ({
   ...{ kind: 'node-exited', atNs: atNs(ms), node, pid: 1, code: 1, signal: null, expected, ...more },
 })
-const NO_REMEDY = /^Read what happened/
+const NO_REMEDY = /^If this result is acceptable, relax the expectation/
 
 describe('for failed requests', () => {
   it('no timeout is advised to a caller that gives up too soon', () => {
@@ -61,6 +61,40 @@ describe('for failed requests', () => {
   it('a lack of memory is not put down to a client library', () => {
     const events = [exit('web', 18_000, false, { isOutOfMemory: true })]
     expect(forOrders(() => REFUSED, { events })).toMatch(/^Find out from the log why web died\. After a change/)
+  })
+})
+
+describe('for late requests', () => {
+  const slos = [
+    { name: 'availability', objective: 0.99, good: { outcome: 'ok' as const, withinMs: 500, check: null }, alerts: [] },
+  ]
+  const twoInARow: Course = { tookMs: 610, calls: [{ tookMs: 302 }, { afterMs: 304, tookMs: 302 }] }
+  const delayed = (course: Course, values: object = {}, kind = 'latency'): ReportModel =>
+    shop({
+      plan: { slos, expect: [ofOrder] },
+      fault: { kind, values: { latency: 300, ...values } },
+      course: ofOrders(() => course),
+    })
+
+  it('the account and the remedy name the limit', () => {
+    const model = delayed(twoInARow)
+    expect(String(accountOf(model))).toContain('all 80 order requests took longer than the limit of 500 ms')
+    expect(advice(model)).toMatch(/^Make fewer of the delayed calls one after another, .* below 500 ms/)
+  })
+
+  it('a result without a stored limit names none', () => {
+    const model = delayed(twoInARow)
+    const earlier = { ...model, timeline: { ...model.timeline, timeLimitMs: undefined } }
+    expect(String(accountOf(earlier))).toContain('all 80 order requests were answered too late')
+    expect(advice(earlier)).toMatch(NO_REMEDY)
+  })
+
+  it('calls are not blamed without a delay on them, or if their caller has a timeout already', () => {
+    const retried: Course = { tookMs: 610, calls: [{ tookMs: 200, ending: 'given-up' }, { afterMs: 600 }] }
+    expect(advice(delayed(twoInARow, { path: 'client' }))).toMatch(NO_REMEDY)
+    expect(advice(delayed(twoInARow, {}, 'loss'))).toMatch(NO_REMEDY)
+    expect(advice(delayed(retried))).not.toContain('delayed calls')
+    expect(advice(delayed(REFUSED))).not.toContain('delayed calls')
   })
 })
 
