@@ -255,7 +255,7 @@ const CALLS: Record<string, string[]> = {
   db: [],
 }
 
-/** Twelve services with two entries, a cycle, a long name, replicas, and a cluster whose link is cut. */
+/** Twelve services with two entries, a cycle, long names, replicas, and a cluster whose link is cut. */
 export function servicesFrame(): LiveFrame {
   const outage = outageFrame(3, 0)
   const services = Object.entries(CALLS).map(([name, calls]) => ({
@@ -273,7 +273,11 @@ export function servicesFrame(): LiveFrame {
         ...{ id, zone: null, term: null, commit: null, lag: null, pid: 1 },
         state: id === 'db2' ? 'leader' : id === 'web3' ? 'down' : 'running',
       })),
-    requests: ['web', 'mobile'].map((to) => ({ name: to, to, perS: 50, availability: 1, medianMs: 4, error: null })),
+    timeLimitMs: 500,
+    requests: [
+      { name: 'get_rank_update', to: 'web', perS: 50, availability: 0.66, medianMs: 612, error: 'late' },
+      { name: 'post_api_orders_checkout', to: 'mobile', perS: 50, availability: 0, medianMs: 4, error: 'ECONNREFUSED' },
+    ],
     calls: services.flatMap(({ name, calls }) =>
       calls.map((to) => ({
         link: `${name}->${to}`,
@@ -284,6 +288,15 @@ export function servicesFrame(): LiveFrame {
         bytesPerS: 900,
       })),
     ),
-    faults: [{ ...cut, at: { ...cut.at, links } }],
+    title: 'web → recommendationService: Delay answers by 300 ms',
+    log: [{ atMs: 20_000, source: 'recommendationService', text: 'recommendationService is ready.' }],
+    faults: [
+      {
+        ...{ ...cut, id: 'slow-recommendations', fault: 'latency', label: '300ms' },
+        at: { ...cut.at, links: [{ from: 'recommendationService', to: 'web' }] },
+        measured: 'recommendationService->web: round trip of 307.1 ms',
+      },
+      { ...cut, at: { ...cut.at, links } },
+    ],
   }
 }

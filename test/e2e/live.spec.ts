@@ -18,10 +18,11 @@ const ESSENTIAL = [
   '.strip button',
   '.strip .state strong',
   '.strip .reason',
+  '.strip .title',
   '.strip dt',
   '.strip dd',
   '[data-node] > *',
-  '[data-fault]',
+  '[data-fault] > *',
   '.right section .plot',
   '.right .axis',
 ]

@@ -44,6 +44,9 @@ test('the shop is broken by hand, its film plays, and the faults become a plan',
   const fields = page.getByLabel('What to vary', { exact: true })
   await expect(fields.getByRole('option').nth(1)).toHaveText('payTimeout')
   expect((await fields.getByRole('option').allTextContents()).join()).not.toMatch(/elect|leader|cluster\.|load\./i)
+  const figures = await page.getByRole('combobox', { name: 'Rank by' }).locator('option').allTextContents()
+  expect(figures).toContain('P99 response time')
+  expect(new Set(figures).size).toBe(figures.length)
   await fields.selectOption({ label: 'payTimeout' })
   await page.getByLabel('Values to try').fill('300ms, 3s')
   await page.getByLabel('Values to try').blur()
@@ -90,7 +93,7 @@ test('the shop is broken by hand, its film plays, and the faults become a plan',
   await expectAccessible(page)
   await expectToFit(lab, 'services-live')
   await resize(lab, 1024, 700)
-  await expect.poll(() => cutOff(page, ['[data-service]', '[data-row]', '.plot'])).toEqual([])
+  await expect.poll(() => cutOff(page, ['[data-service]', '[data-row] > *', '.plot'])).toEqual([])
   await page.getByRole('button', { name: 'Stop' }).click()
 
   await showsCompletedRun(page)
@@ -157,6 +160,13 @@ test('twelve services with a cluster among them fit on the map', async ({ lab })
   await expect(page.locator('[data-link="catalog->db"]')).toHaveAttribute('data-state', 'cut')
   await expect.poll(() => cutOff(page, ['[data-service]'])).toEqual([])
   await expectToFit(lab, 'services-many')
+
+  await resize(lab, 1024, 700)
+  await expect(page.locator('[data-row="get_rank_update"]')).toContainText('over 500 ms')
+  await expect.poll(() => cutOff(page, ['.strip .title', '.strip dd', '[data-row] > *'])).toEqual([])
+  // The map of so many services pushes the rest down.
+  await page.locator('.screen').evaluate((screen) => screen.scrollTo(0, screen.scrollHeight))
+  expect(await cutOff(page, ['[data-fault] > *', '[data-fault] span', '.log .source'])).toEqual([])
 })
 
 const testWithShopRuns = testWithData((data) => dataFolderWith('shop/checkup', data))

@@ -31,22 +31,21 @@ const active = computed(() => activeFaults(props.faults))
           :data-family="fault.family"
         >
           <th scope="row">
-            <FamilyGlyph :family="fault.family" /> {{ fault.id }} <span class="soft">{{ targetText(fault) }}</span>
+            <FamilyGlyph :family="fault.family" /> {{ fault.id }}
+            <span class="target soft">{{ targetText(fault) }}</span>
           </th>
           <td>{{ faultLabel(fault) }}</td>
           <td>
-            <div class="flexible gap-1">
-              <span class="cut-off">{{ measuredText(fault) || t.live.faultState[fault.state] }}</span>
-              <button
-                v-if="live.manual.includes(fault.id) && fault.state === 'active'"
-                type="button"
-                class="action inline"
-                :aria-label="t.live.actions.end(fault.id)"
-                @click="live.endFault(fault.id)"
-              >
-                {{ t.live.end }}
-              </button>
-            </div>
+            <button
+              v-if="live.manual.includes(fault.id) && fault.state === 'active'"
+              type="button"
+              class="action inline"
+              :aria-label="t.live.actions.end(fault.id)"
+              @click="live.endFault(fault.id)"
+            >
+              {{ t.live.end }}
+            </button>
+            {{ measuredText(fault) || t.live.faultState[fault.state] }}
           </td>
         </tr>
       </tbody>
@@ -57,7 +56,7 @@ const active = computed(() => activeFaults(props.faults))
 
 <style scoped>
 .faults {
-  height: 112px;
+  height: 130px;
   margin-top: var(--gap-2);
   overflow-y: auto;
   line-height: 18px;
@@ -70,15 +69,28 @@ thead th {
   background: var(--panel);
 }
 
+tbody tr {
+  vertical-align: top;
+}
+
 tbody th {
   font-weight: 500;
 }
 
+/* It moves to the next line as a whole. */
+.target {
+  display: inline-block;
+}
+
+button {
+  float: right;
+}
+
 .configured {
-  width: 32%;
+  width: 112px;
 }
 
 .measured {
-  width: 30%;
+  width: 31%;
 }
 </style>

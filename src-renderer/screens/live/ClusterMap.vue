@@ -34,6 +34,13 @@ const links = computed(() =>
       : []
   }),
 )
+/** Explains each kind of mark on the map, with one of them as the example. */
+const legend = computed(() =>
+  (['cut', 'slow', 'touched'] as const).flatMap((state) => {
+    const link = links.value.find((one) => one.state === state)
+    return link ? [{ mark: state === 'slow' ? Math.round(link.delayMs) : link.text, name: t.live.marks[state] }] : []
+  }),
+)
 const nodes = computed(() =>
   props.frame.nodes.flatMap((node) => {
     const place = places.value.nodes.get(node.id)
@@ -90,6 +97,9 @@ const { menu, close, choosing } = usePlaceMenu((at) => props.menuOf?.(at) ?? [])
         :faults="frame.faults"
       />
     </svg>
+    <ul v-if="legend.length > 0" class="legend soft">
+      <li v-for="{ mark, name } in legend" :key="name"><b>{{ mark }}</b> {{ name }}</li>
+    </ul>
     <!-- outside the drawing, since SVG can't contain it -->
     <MenuBox v-if="menu" :open="true" :title="menu.title" :items="menu.items" @update:open="close"
       ><span aria-hidden="true" :style="menu.style"
@@ -180,8 +190,20 @@ svg {
   fill: var(--fault-network);
 }
 
+.legend {
+  position: absolute;
+  font-size: var(--text-tiny);
+  line-height: 14px;
+  pointer-events: none;
+}
+
+/* The outline keeps the line of the other direction out of the digits. */
 .mark {
   fill: var(--text);
+  stroke: var(--panel);
+  stroke-width: 4px;
+  stroke-linejoin: round;
+  paint-order: stroke;
   font-size: 11px;
   font-weight: 600;
   text-anchor: middle;

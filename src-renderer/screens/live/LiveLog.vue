@@ -17,7 +17,7 @@ const timeOf = (atMs: number): string => (live.isDrill ? clock(atMs) : seconds(a
     <ol v-if="lines.length > 0" class="grow selectable small" tabindex="0" :aria-label="t.live.log">
       <li v-for="line in lines" :key="line.key" class="flexible gap-2">
         <span class="time rigid soft">{{ line.atMs < 0 ? '' : timeOf(line.atMs) }}</span>
-        <span class="source mono rigid cut-off soft">{{ line.source }}</span>
+        <span class="source mono rigid soft">{{ line.source }}</span>
         <span class="grow">{{ line.text }}</span>
       </li>
     </ol>
@@ -46,5 +46,6 @@ ol {
 
 .source {
   width: 72px;
+  overflow-wrap: anywhere;
 }
 </style>

@@ -74,10 +74,10 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
           <ServiceMap v-bind="mapOf(ofServices)" :menu-of="faultMenu" />
         </PanelBox>
         <PanelBox :title="say.requests" :caption="say.recent" fill>
-          <LiveTable :table="requestsTable(ofServices.requests)" :name="say.caption" :widths="REQUEST_WIDTHS" />
+          <LiveTable :table="requestsTable(ofServices)" :name="say.caption" :widths="REQUEST_WIDTHS" />
         </PanelBox>
       </div>
-      <div class="middle" :class="{ wide: !hasMap, below: ofServices }">
+      <div class="middle" :class="{ below: ofServices }">
         <div v-if="ofServices" class="left in-column gap-3 grow">
           <PanelBox class="rigid"
             ><PlaygroundOffer v-if="isOver" /><ActiveFaults v-else :faults="ofServices.faults"
@@ -118,19 +118,15 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
 .middle {
   display: grid;
   flex: 1;
-  grid-template-columns: minmax(360px, 2fr) minmax(0, 3fr);
+  grid-template-columns: minmax(408px, 2fr) minmax(0, 3fr);
   gap: var(--gap-3);
   min-height: 483px; /* All charts fit. A window of 1280×800 at 125 % leaves as much. */
-}
-
-.wide {
-  grid-template-columns: minmax(408px, 2fr) minmax(0, 3fr);
 }
 
 /* A call graph is wide and low, so it stands above the rest. */
 .top {
   display: grid;
-  grid-template-columns: minmax(0, 1fr) minmax(272px, 28%);
+  grid-template-columns: minmax(0, 1fr) minmax(320px, 32%);
   gap: var(--gap-3);
 }
 
@@ -139,6 +135,7 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
 }
 
 .left .faults {
+  height: 148px;
   margin-top: 0;
 }
 

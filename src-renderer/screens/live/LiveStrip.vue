@@ -33,6 +33,12 @@ const fault = computed(() => currentOrNextFault(props.frame))
 const faultName = computed(() =>
   fault.value?.isActive ? t.live.activeFaultCount(fault.value.activeCount) : t.live.nextFault,
 )
+const faultNote = computed(() => {
+  if (!fault.value) return props.frame.faults.length > 0 ? t.live.noFault : ''
+  const { isActive, inMs, forMs } = fault.value
+  if (!isActive) return t.live.inTime(seconds(inMs, 0))
+  return forMs === null ? '' : t.live.stateFor(seconds(forMs, 0))
+})
 const latencyNote = computed(() => {
   const { p99, max, latencyOverMs } = props.frame.load
   return p99 === null && max !== null ? t.live.tooFew : t.live.lastSeconds(seconds(latencyOverMs))
@@ -55,10 +61,13 @@ const stopText = computed(() => {
   <section class="strip" :data-state="frame.state" :aria-label="title">
     <EndedNotice v-if="frame.ended" :frame="frame" />
     <div v-else class="top">
-      <p class="state" :class="frame.state.toLowerCase().replace(' ', '-')" role="status">
-        <strong>{{ t.live.state[frame.state] }}</strong>
-        <span class="reason">{{ explanation }}</span>
-      </p>
+      <div class="banner" :class="frame.state.toLowerCase().replace(' ', '-')">
+        <p class="state" role="status">
+          <strong>{{ t.live.state[frame.state] }}</strong>
+          <span class="reason">{{ explanation }}</span>
+        </p>
+        <p class="title">{{ title }}</p>
+      </div>
       <slot name="end">
         <button
           type="button"
@@ -75,7 +84,7 @@ const stopText = computed(() => {
     </div>
     <div class="figures">
       <div class="phase">
-        <p class="line"><strong>{{ phase }}</strong><span class="soft title" :title="title">{{ title }}</span></p>
+        <p class="one-line"><strong>{{ phase }}</strong></p>
         <p v-if="isGameDay" class="clock" role="timer">{{ clock(elapsedMs) }}</p>
         <ProgressRoot v-else class="bar" :model-value="Math.round(progress * 100)" :max="100" :aria-label="phase">
           <ProgressIndicator class="done" :style="{ width: `${progress * 100}%` }" />
@@ -140,18 +149,8 @@ const stopText = computed(() => {
         </div>
         <div v-if="!frame.drill" class="fault">
           <dt>{{ faultName }}</dt>
-          <dd :title="fault?.id">{{ fault?.id ?? t.live.none }}</dd>
-          <dd class="note" :title="fault?.targets">
-            {{
-              !fault
-                ? frame.faults.length > 0
-                  ? t.live.noFault
-                  : ''
-                : fault.isActive
-                  ? fault.targets
-                  : t.live.inTime(seconds(fault.inMs, 0))
-            }}
-          </dd>
+          <dd>{{ fault?.id ?? t.live.none }}</dd>
+          <dd class="note">{{ faultNote }}</dd>
         </div>
       </dl>
     </div>

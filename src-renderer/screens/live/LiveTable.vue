@@ -16,8 +16,8 @@ defineProps<{ table: LiveTable; name: string; widths: readonly string[] }>()
       </thead>
       <tbody>
         <tr v-for="{ id, cells, isBad } in table.rows" :key="id" :class="{ bad: isBad }" :data-row="id">
-          <th scope="row" :title="cells[0]">{{ cells[0] }}</th>
-          <td v-for="(cell, i) in cells.slice(1)" :key="i" :title="cell">{{ cell }}</td>
+          <th scope="row">{{ cells[0] }}</th>
+          <td v-for="(cell, i) in cells.slice(1)" :key="i">{{ cell }}</td>
         </tr>
       </tbody>
     </table>
@@ -32,7 +32,11 @@ defineProps<{ table: LiveTable; name: string; widths: readonly string[] }>()
 
 tbody tr {
   border-top: 1px solid var(--line);
-  line-height: 22px;
+  vertical-align: top;
+}
+
+tbody tr > * {
+  padding-block: 2px;
 }
 
 tbody th {

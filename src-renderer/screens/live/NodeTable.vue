@@ -226,7 +226,7 @@ button:focus-visible {
   padding: 0;
   font-size: 10px;
   text-align: center;
-  text-overflow: clip;
+  white-space: nowrap;
 }
 
 td.link {

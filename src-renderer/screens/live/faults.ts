@@ -1,6 +1,7 @@
 /** The faults on the Live screen: which ones are active, where they act, and the short texts that describe them. */
 import type { LiveFrame } from '@shared/run/live'
 import { translated } from '@shared/languages/translated'
+import { linkTitle } from '@shared/result/charts/link-charts'
 import { t } from '../../i18n'
 
 type Fault = LiveFrame['faults'][number]
@@ -28,12 +29,13 @@ export function faultsOnLinks(faults: readonly Fault[]): ReadonlyMap<string, str
 
 export interface ShownFault {
   id: string
-  targets: string
   isActive: boolean
   /** number of active faults */
   activeCount: number
   /** time until it begins; 0 if it is active */
   inMs: number
+  /** time since it took effect; null = it hasn't yet */
+  forMs: number | null
 }
 
 /** Returns the active fault, or else the next one. Null: no fault will begin before the run ends. */
@@ -54,10 +56,10 @@ export function currentOrNextFault({
   const isActive = active.length > 0
   return {
     id: shown.id,
-    targets: targetText(shown),
     isActive,
     activeCount: active.length,
     inMs: isActive ? 0 : Math.max(0, shown.plannedFromMs - nowMs),
+    forMs: shown.effectiveFromMs === null ? null : Math.max(0, nowMs - shown.effectiveFromMs),
   }
 }
 
@@ -67,16 +69,20 @@ export const faultLabel = ({ fault, label }: Pick<Fault, 'fault' | 'label'>): st
 
 /** Returns the affected links if there are only a few; otherwise the targets. */
 export function targetText({ at, targets }: Fault): string {
+  const [there, back] = at.links
+  if (at.links.length === 2 && there!.from === back!.to && there!.to === back!.from)
+    return `${there!.from}↔${there!.to}`
   const names =
     at.links.length > 0 && at.links.length <= NAMED_LINKS_MAX
       ? at.links.map(({ from, to }) => `${from}->${to}`)
       : targets
-  return names.join(', ')
+  return names.map(linkTitle).join(', ')
 }
 
 /** Returns the measured size or effect; empty = not measured yet. */
 export function measuredText({ size, measured }: Fault): string {
-  return size && size.unit !== '' ? `${Number(size.seen.toPrecision(3))} ${size.unit}` : translated(measured ?? '')
+  if (size && size.unit !== '') return `${Number(size.seen.toPrecision(3))} ${size.unit}`
+  return linkTitle(translated(measured ?? ''))
 }
 
 /** Returns the full description for tooltips and screen readers. */

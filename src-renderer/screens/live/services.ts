@@ -8,7 +8,7 @@ import type { Flow, MapFault, MapMoment } from '@shared/result/maps/service-map'
 import type { CallGraph } from '@shared/services/service'
 import { activeFaults, faultLabel } from './faults'
 
-export const REQUEST_WIDTHS = ['24%', '19%', '24%', '33%']
+export const REQUEST_WIDTHS = ['auto', '44px', '56px', '78px']
 
 export function mapOf(frame: LiveFrame): { graph: CallGraph; moment: MapMoment } {
   const { services, nodes, requests } = frame

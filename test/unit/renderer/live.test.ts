@@ -9,6 +9,7 @@ import {
   faultsOnLinks,
   faultTitle,
   measuredText,
+  targetText,
 } from '../../../src-renderer/screens/live/faults'
 import { LiveHistory } from '../../../src-renderer/stores/liveHistory'
 
@@ -120,6 +121,7 @@ describe('the fault in the strip', () => {
     const planned = [fault('late', 'planned', 9_000), fault('soon', 'planned', 5_000), fault('past', 'gone', 0)]
     expect(named({ faults: planned })).toMatchObject({ id: 'soon', inMs: 4_000, isActive: false })
     expect(named({ faults: [...planned, fault('now', 'active', 500)] })).toMatchObject({ id: 'now', isActive: true })
+    expect(named({ faults: [{ ...fault('now', 'active', 500), effectiveFromMs: 600 }] })).toMatchObject({ forMs: 400 })
     expect(named({ faults: [fault('past', 'gone', 0)] })).toBeNull()
   })
   it('is none during cleanup and after the run, even if faults were still planned', () => {
@@ -245,5 +247,14 @@ describe('active faults', () => {
       '≈',
     ])
     expect(linkMark({ state: 'slow', delayMs: 1_500 })).toBe('1.5s')
+  })
+
+  it('names a link once if a fault is on both of its directions', () => {
+    const on = (...ends: [string, string][]): string => {
+      const one = fault('f', 'active', 0)
+      return targetText({ ...one, at: { ...one.at, links: ends.map(([from, to]) => ({ from, to })) } })
+    }
+    expect(on(['n1', 'n2'], ['n2', 'n1'])).toBe('n1↔n2')
+    expect(on(['n1', 'n2'], ['n1', 'n3'])).toBe('n1→n2, n1→n3')
   })
 })

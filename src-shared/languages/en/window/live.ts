@@ -46,6 +46,7 @@ export const live = {
   openResult: 'Open the result',
   preflight: 'Preflight',
   map: 'Cluster',
+  marks: { cut: 'cut', slow: 'ms of delay', touched: 'other fault' },
   mapHint: 'Click a node or a link to inject a fault.',
   servicesHint: 'Click a service or a link to inject a fault.',
   end: 'End',

@@ -48,6 +48,7 @@ export const live: typeof en.live = {
   openResult: '查看结果',
   preflight: '预检',
   map: '集群',
+  marks: { cut: '已切断', slow: 'ms 延迟', touched: '其他故障' },
   mapHint: '点击节点或链路即可注入故障。',
   servicesHint: '点击服务或链路即可注入故障。',
   end: '撤销',
