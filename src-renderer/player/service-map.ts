@@ -42,7 +42,7 @@ function drawLabel({ from, to, label: { x, y }, flow, mark }: ShownLink): Markup
 }
 
 function drawBox(
-  { name, label, labelAt, x, y, width, height, state, faults, replicas, sign: own }: ShownBox,
+  { name, lines, x, y, width, height, state, faults, replicas, sign: own }: ShownBox,
   names: Names,
 ): Markup {
   const titleOf = (id: string, now: ShownBox['state']): Markup =>
@@ -56,7 +56,8 @@ function drawBox(
     (one) =>
       markup`<g class="node replica ${one.state}${one.faults.length > 0 ? ' hit' : ''}" transform="translate(${at(one.x)} ${at(one.y)})">${titleOf(one.id, one.state)}<circle r="${REPLICA_PX}"/><text y="3.5">${one.sign}</text></g>`,
   )
-  return markup`<g class="node service ${state}">${titleOf(name, state)}<rect x="${at(x)}" y="${at(y)}" width="${width}" height="${height}" rx="6"/><text x="${at(labelAt.x)}" y="${at(labelAt.y + 4)}">${label}</text></g>${drawn}${sign}`
+  const label = lines.map((line) => markup`<text x="${at(line.x)}" y="${at(line.y)}">${line.text}</text>`)
+  return markup`<g class="node service ${state}">${titleOf(name, state)}<rect x="${at(x)}" y="${at(y)}" width="${width}" height="${height}" rx="6"/>${label}</g>${drawn}${sign}`
 }
 
 const at = (px: number): string => px.toFixed(1)

@@ -162,6 +162,7 @@ test('twelve services with a cluster among them fit on the map', async ({ lab })
   await expectToFit(lab, 'services-many')
 
   await resize(lab, 1024, 700)
+  await expect(page.locator('[data-service="recommendationService"] .name')).toHaveText(['recommendation', 'Service'])
   await expect(page.locator('[data-row="get_rank_update"]')).toContainText('over 500 ms')
   await expect.poll(() => cutOff(page, ['.strip .title', '.strip dd', '[data-row] > *'])).toEqual([])
   // The map of so many services pushes the rest down.

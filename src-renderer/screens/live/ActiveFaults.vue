@@ -13,7 +13,7 @@ const active = computed(() => activeFaults(props.faults))
 </script>
 
 <template>
-  <section class="faults rigid small" tabindex="0" :aria-label="t.live.activeFaults">
+  <section class="faults small" tabindex="0" :aria-label="t.live.activeFaults">
     <table class="compact">
       <thead>
         <tr>
@@ -56,7 +56,7 @@ const active = computed(() => activeFaults(props.faults))
 
 <style scoped>
 .faults {
-  height: 130px;
+  height: 148px;
   margin-top: var(--gap-2);
   overflow-y: auto;
   line-height: 18px;
@@ -84,6 +84,7 @@ tbody th {
 
 button {
   float: right;
+  margin-left: var(--gap-1);
 }
 
 .configured {

@@ -87,7 +87,7 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
         <PanelBox v-else :title="t.live.map" :caption="live.canInject ? t.live.mapHint : ''" fill>
           <template #aside><span class="soft">{{ live.frame?.system }}</span></template>
           <template v-if="live.frame">
-            <ClusterMap v-if="hasMap" :frame="live.frame" :menu-of="faultMenu" />
+            <ClusterMap v-if="hasMap" class="ring" :frame="live.frame" :menu-of="faultMenu" />
             <NodeTable :frame="live.frame" :has-links="!hasMap" :menu-of="hasMap ? undefined : faultMenu" />
             <PlaygroundOffer v-if="isOver" />
             <ActiveFaults v-else :faults="live.frame.faults" :class="{ tall: !hasMap }" />
@@ -135,7 +135,6 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
 }
 
 .left .faults {
-  height: 148px;
   margin-top: 0;
 }
 
@@ -158,6 +157,11 @@ const isPreparing = computed(() => live.frame === null || live.frame.phase === '
 
 .right > .log {
   flex: 0 1 36%;
+}
+
+/* In a lower one, the marks of five nodes would overlap. The table of faults yields instead. */
+.ring {
+  min-height: 172px;
 }
 
 .tall {

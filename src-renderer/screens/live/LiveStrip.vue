@@ -15,6 +15,9 @@ import { currentOrNextFault } from './faults'
 
 const props = defineProps<{ frame: LiveFrame }>()
 
+/** A longer id of a fault gets a smaller font. */
+const LARGE_LETTERS_MAX = 13
+
 const elapsedMs = computed(() => Math.min(Math.max(0, props.frame.nowMs), props.frame.totalMs))
 /** Returns why the cluster isn't serving; otherwise the current step, or how long the state has lasted. */
 const explanation = computed(() => {
@@ -149,7 +152,7 @@ const stopText = computed(() => {
         </div>
         <div v-if="!frame.drill" class="fault">
           <dt>{{ faultName }}</dt>
-          <dd>{{ fault?.id ?? t.live.none }}</dd>
+          <dd :class="{ long: fault && fault.id.length > LARGE_LETTERS_MAX }">{{ fault?.id ?? t.live.none }}</dd>
           <dd class="note">{{ faultNote }}</dd>
         </div>
       </dl>

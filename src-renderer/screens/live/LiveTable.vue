@@ -17,7 +17,7 @@ defineProps<{ table: LiveTable; name: string; widths: readonly string[] }>()
       <tbody>
         <tr v-for="{ id, cells, isBad } in table.rows" :key="id" :class="{ bad: isBad }" :data-row="id">
           <th scope="row">{{ cells[0] }}</th>
-          <td v-for="(cell, i) in cells.slice(1)" :key="i">{{ cell }}</td>
+          <td v-for="(cell, i) in cells.slice(1)" :key="i" :title="cell"><p>{{ cell }}</p></td>
         </tr>
       </tbody>
     </table>
@@ -41,6 +41,14 @@ tbody tr > * {
 
 tbody th {
   font-weight: 600;
+}
+
+/* A long error must not push the other rows out of sight. */
+td p {
+  display: -webkit-box;
+  overflow: hidden;
+  -webkit-box-orient: vertical;
+  -webkit-line-clamp: 2;
 }
 
 .bad td {

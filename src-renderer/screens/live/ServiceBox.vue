@@ -20,7 +20,7 @@ defineProps<{
         v-bind="{ x: box.x, y: box.y, width: box.width, height: box.height, ...button({ node: box.name }, box.name) }"
         rx="6"
       />
-      <text class="name" :x="box.labelAt.x" :y="box.labelAt.y + 4">{{ box.label }}</text>
+      <text v-for="{ text, x, y } in box.lines" :key="y" class="name" :x="x" :y="y">{{ text }}</text>
     </g>
     <g
       v-for="replica in box.replicas"

@@ -12,7 +12,8 @@ export const ARROW_PX = 7
 /** Below this scale the names can't be read, so a map scrolls instead. */
 export const SCALE_MIN = 0.7
 
-const NAME_LETTERS_MAX = 16
+const ONE_LINE_LETTERS_MAX = 16
+const LINE_PX = 12
 const LETTER_PX = 7
 const PADDING_PX = 8
 const NAME_ROW_PX = 30
@@ -35,8 +36,8 @@ const ALIGNMENTS = 12
 /** `x` and `y` are its upper left corner. */
 export interface Box extends Point, Size {
   name: string
-  /** the name, shortened in the middle if it is long */
-  label: string
+  /** the name in one or two lines, each with the middle of its baseline */
+  lines: (Point & { text: string })[]
   /** centre of the label */
   labelAt: Point
   /** empty for a single replica, for which the box stands */
@@ -130,15 +131,20 @@ export function placeServices(
 
 function boxSize(name: string, replicas: number): Size {
   const rows = replicas > 1 ? Math.ceil(replicas / REPLICAS_A_ROW) : 0
-  const contentPx = Math.max(shortened(name).length * LETTER_PX, Math.min(replicas, REPLICAS_A_ROW) * REPLICA_STEP_PX)
+  const letters = Math.max(...linesOf(name).map(({ length }) => length))
+  const contentPx = Math.max(letters * LETTER_PX, Math.min(replicas, REPLICAS_A_ROW) * REPLICA_STEP_PX)
   return { width: contentPx + 2 * PADDING_PX, height: NAME_ROW_PX + rows * REPLICA_STEP_PX }
 }
 
-/** Names that belong together often differ only at their ends. */
-const shortened = (name: string): string =>
-  name.length <= NAME_LETTERS_MAX
-    ? name
-    : `${name.slice(0, NAME_LETTERS_MAX / 2)}…${name.slice(1 - NAME_LETTERS_MAX / 2)}`
+/** Breaks a long name into two lines, at the start of a word if one is near its middle. */
+function linesOf(name: string): string[] {
+  if (name.length <= ONE_LINE_LETTERS_MAX) return [name]
+  const middle = Math.ceil(name.length / 2)
+  const starts = Array.from(name.matchAll(/(?<=[-_.])|(?<=[a-z])(?=[A-Z])/g), ({ index }) => index)
+  const near = starts.filter((index) => Math.abs(index - middle) <= name.length / 4)
+  const at = near.toSorted((a, b) => Math.abs(a - middle) - Math.abs(b - middle))[0] ?? middle
+  return [name.slice(0, at), name.slice(at)]
+}
 
 function boxAt(name: string, nodes: readonly string[], frame: Point & Size): Box {
   const middle = frame.x + frame.width / 2
@@ -148,7 +154,13 @@ function boxAt(name: string, nodes: readonly string[], frame: Point & Size): Box
     const x = middle + ((i % REPLICAS_A_ROW) - (inRow - 1) / 2) * REPLICA_STEP_PX
     return { id, x, y: frame.y + NAME_ROW_PX + 5 + row * REPLICA_STEP_PX }
   })
-  return { ...frame, name, label: shortened(name), labelAt: { x: middle, y: frame.y + NAME_ROW_PX / 2 }, replicas }
+  const labelAt = { x: middle, y: frame.y + NAME_ROW_PX / 2 }
+  const lines = linesOf(name).map((text, i, { length }) => ({
+    text,
+    x: middle,
+    y: labelAt.y + 4 + (i - (length - 1) / 2) * LINE_PX,
+  }))
+  return { ...frame, name, lines, labelAt, replicas }
 }
 
 /** Returns the middle of each slot, with the widest gap between rows that fits. */

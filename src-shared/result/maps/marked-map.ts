@@ -57,8 +57,8 @@ const colourOf = (marks: Marks): string | null =>
 const drawLine = (path: string, arrow: string, colour: string | null, isDashed = false): Markup =>
   markup`<g color="${colour ?? 'inherit'}" opacity="${colour ? 1 : 0.45}"><path d="${path}" fill="none" stroke="currentColor" stroke-width="${colour ? 2.5 : 1.2}"${isDashed ? markup` stroke-dasharray="4 3"` : null}/><polygon points="${arrow}" fill="currentColor"/></g>`
 
-const drawBox = ({ name, label, labelAt, x, y, width, height }: Box, colour: string | null): Markup =>
-  markup`<g><title>${name}</title><rect x="${x}" y="${y}" width="${width}" height="${height}" rx="6" fill-opacity="0.05" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.45}" stroke-width="${colour ? 2 : 1}"/><text x="${labelAt.x}" y="${labelAt.y + 4}">${label}</text></g>`
+const drawBox = ({ name, lines, x, y, width, height }: Box, colour: string | null): Markup =>
+  markup`<g><title>${name}</title><rect x="${x}" y="${y}" width="${width}" height="${height}" rx="6" fill-opacity="0.05" stroke="${colour ?? 'currentColor'}" stroke-opacity="${colour ? 1 : 0.45}" stroke-width="${colour ? 2 : 1}"/>${lines.map((line) => markup`<text x="${line.x}" y="${line.y}">${line.text}</text>`)}</g>`
 
 function numbersText(marks: Marks): string {
   const numbers = marks.slice(0, NUMBERS_MAX).map(({ number }) => number)

@@ -144,9 +144,10 @@ describe('the fault in the strip', () => {
 })
 
 describe('the cluster map', () => {
-  /** The size of the map at 1024×640 and on a large screen. */
+  /** Sizes of the map in the smallest window, and on a large screen. */
   const SIZES = [
     { width: 326, height: 180 },
+    { width: 374, height: 172 },
     { width: 640, height: 560 },
   ]
   const idsOf = (n: number): string[] => Array.from({ length: n }, (_, i) => `n${i + 1}`)
