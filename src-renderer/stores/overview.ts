@@ -1,7 +1,7 @@
 /** What is known about the system whose page is open, and which weakness, link or service is selected there. */
 import { computed, ref, shallowRef, watch } from 'vue'
 import { acceptanceOf, idsAmong } from '@shared/checkup/accepted'
-import type { CheckupProgress } from '@shared/checkup/checkup'
+import type { Checkup, CheckupProgress } from '@shared/checkup/checkup'
 import type { KnownWeakness } from '@shared/checkup/history/history'
 import { type Entry, hasKey, isPending, listEntries } from '@shared/checkup/overview/entries'
 import { valuesKey } from '@shared/checkup/overview/overview'
@@ -50,6 +50,12 @@ export const overview = createStore('overview', () => {
     return entry ? { entry } : 'checkup'
   })
 
+  /** Counts the weaknesses that have gone since a check-up; 0 unless it is the last whole one of this page. */
+  function goneSince({ checkup: id, started }: Checkup): number {
+    const known = shown.value?.lastWhole === id ? shown.value.weaknesses : []
+    return known.filter(({ state, ended }) => state === 'gone' && ended!.started > started).length
+  }
+
   async function load(): Promise<void> {
     if (systemPage.reference !== null) await loading.load({ system: systemPage.reference })
   }
@@ -93,5 +99,8 @@ export const overview = createStore('overview', () => {
   const save = (format: RepeatFormat): Promise<void> =>
     saveFile(() => call('checkup:save', { checkup: shown.value!.lastWhole!, format, withToday: true }))
 
-  return { all, shown, failure: loading.failure, chosenValues, chosen, selected, entries, progress, load, accept, save }
+  return {
+    ...{ all, shown, failure: loading.failure, chosenValues, chosen, selected, entries, progress },
+    ...{ goneSince, load, accept, save },
+  }
 })

@@ -22,6 +22,7 @@ import SaveMenu from '../../parts/SaveMenu.vue'
 import { canContinue, checkup } from '../../stores/checkup'
 import { call } from '../../stores/engine'
 import { navigation } from '../../stores/navigation'
+import { overview } from '../../stores/overview'
 import { planner } from '../../stores/planner'
 import CheckAgain from './CheckAgain.vue'
 import CheckupForm from './CheckupForm.vue'
@@ -34,6 +35,8 @@ onMounted(checkup.list)
 onWindowFocus(checkup.list) // after an edit, an unfinished one may no longer continue
 
 const document = computed(() => checkup.shown && describeCheckup(checkup.shown))
+
+const goneSince = computed(() => (checkup.shown && !checkup.isMeasuring ? overview.goneSince(checkup.shown) : 0))
 
 /** The check-up that is shown, or else the last one of the chosen system or of any; null = it has nothing left to do. */
 const unfinished = computed(() => {
@@ -96,6 +99,9 @@ function openPlan({ id, plan }: CheckupRow): void {
           {{ t.compare.continue }}
         </button>
       </template>
+    </NoticeBar>
+    <NoticeBar v-if="goneSince > 0" :title="t.overview.checkup.outdated" tone="plain">
+      <p class="soft">{{ t.overview.checkup.goneSince(goneSince) }}</p>
     </NoticeBar>
     <MeasuringPanel v-if="checkup.isMeasuring" :progress="checkup.progress" />
     <!-- The first part of a document is as high as its container, so this element has no fixed height. -->

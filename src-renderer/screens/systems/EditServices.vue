@@ -19,6 +19,9 @@ import DialogBox from '../../parts/DialogBox.vue'
 import { ownSystems } from '../../stores/ownSystems'
 import { trial } from '../../stores/trial'
 
+/** `first`: the service that the dialog begins with */
+const props = defineProps<{ first?: string }>()
+
 const say = t.ownSystems.services
 const isOpen = ref(false)
 const chosen = ref('')
@@ -47,7 +50,7 @@ const edited = computed(() => {
   }
 })
 
-/** Begins with the service at which the trial has failed. */
+/** By default, it begins with the service at which the trial has failed. */
 function open(): void {
   const { text } = ownSystems
   const failed = trial.state?.steps.find(({ ok, warning }) => !ok && !warning)?.node ?? ''
@@ -56,7 +59,9 @@ function open(): void {
   servers.value = all.value.flatMap(({ name, part }) =>
     part === null ? [] : { name, use: valueAt(text, `services.${name}.use`) ?? '' },
   )
-  chosen.value = (editable.value.find((one) => one.description.nodes.includes(failed)) ?? editable.value[0]!).name
+  const isFirst = (one: Service): boolean =>
+    props.first ? one.name === props.first : one.description.nodes.includes(failed)
+  chosen.value = (editable.value.find(isFirst) ?? editable.value[0]!).name
   isOpen.value = true
 }
 

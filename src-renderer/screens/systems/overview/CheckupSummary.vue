@@ -17,12 +17,7 @@ const { value: last } = loaded('checkup:result', () => {
   const id = overview.shown?.lastWhole
   return id && !overview.progress ? { checkup: id } : null
 })
-const goneSince = computed(
-  () =>
-    overview.shown?.weaknesses.filter(
-      ({ state, ended }) => state === 'gone' && ended!.started > (last.value?.started ?? ''),
-    ).length ?? 0,
-)
+const goneSince = computed(() => (last.value ? overview.goneSince(last.value) : 0))
 const gaps = computed(() => [...(last.value?.blind_spots ?? []), ...(last.value?.not_examined ?? [])])
 const sentences = computed(() => [...new Set(gaps.value.map(({ sentence }) => translated(sentence)))])
 </script>

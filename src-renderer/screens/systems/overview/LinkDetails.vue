@@ -1,6 +1,7 @@
 <!-- One link: its weaknesses, its calls and their waterfall. Its timeout can be compared, and it can be broken. -->
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { callerOf } from '@shared/call-by-call/settings'
 import { callsTable, linkWaterfalls } from '@shared/checkup/overview/details'
 import type { Entry } from '@shared/checkup/overview/entries'
 import { localTime } from '@shared/result/words/numbers'
@@ -10,12 +11,14 @@ import MenuBox from '../../../parts/MenuBox.vue'
 import { loaded } from '../../../stores/engine'
 import { live } from '../../../stores/live'
 import { overview } from '../../../stores/overview'
+import { ownSystems } from '../../../stores/ownSystems'
 import { result } from '../../../stores/result'
 import { systemPage } from '../../../stores/systemPage'
 import { placeLabel } from '../../live/placeMenu'
 import ValueComparison from '../../result/ValueComparison.vue'
 import { startWithValues } from '../../plans/start'
 import type { UseSystem } from '../actions'
+import EditServices from '../EditServices.vue'
 import { breakingPlan, actionsOnLink } from './breaking'
 import EntryButton from './EntryButton.vue'
 
@@ -68,11 +71,15 @@ const faults = computed(() =>
   </header>
   <ValueComparison
     v-if="isComparing && timeouts"
-    :key="measured!.run"
+    :key="`${measured!.run} ${ownSystems.file?.version}`"
     :run="measured!.run"
     :timeouts="timeouts"
     :link="link"
-  />
+  >
+    <template v-if="ownSystems.file" #remedy>
+      <div class="remedy"><EditServices :first="callerOf(link)" /></div>
+    </template>
+  </ValueComparison>
   <ul v-if="entries.length > 0">
     <li v-for="entry in entries" :key="entry.key"><EntryButton :entry="entry" /></li>
   </ul>
@@ -80,3 +87,9 @@ const faults = computed(() =>
   <p v-else class="soft">{{ say.notMeasured }}</p>
   <BlockView v-for="(block, i) in timeouts ? linkWaterfalls(link, timeouts) : []" :key="i" :block="block" />
 </template>
+
+<style scoped>
+.remedy {
+  margin-top: var(--gap-2);
+}
+</style>

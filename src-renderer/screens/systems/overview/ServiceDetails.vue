@@ -8,6 +8,7 @@ import type { CallGraph } from '@shared/services/service'
 import { t } from '../../../i18n'
 import { overview } from '../../../stores/overview'
 import { placeLabel } from '../../live/placeMenu'
+import EditServices from '../EditServices.vue'
 import EntryButton from './EntryButton.vue'
 
 /** `show`: reveals it in the text of the description; absent = the system is built in */
@@ -26,6 +27,7 @@ const links = computed(() =>
 <template>
   <header class="flexible gap-3">
     <h2 class="grow">{{ name }}</h2>
+    <EditServices v-if="show" :first="name" />
     <button v-if="show" type="button" class="action" @click="show(name)">{{ t.ownSystems.showLine }}</button>
   </header>
   <ul v-if="entries.length > 0">

@@ -15,6 +15,7 @@ export const overview = {
   moreMarks: (count: number, place: string) => `${count} more at ${place}`,
   search: (findings: number) => `The last run of call by call has ${plural(findings, 'finding')}.`,
   checkup: {
+    outdated: 'This report shows an earlier state',
     goneSince: (count: number) => `Since then, ${plural(count, 'weakness has', 'weaknesses have')} gone.`,
     last: 'Last check-up',
     none: 'No check-up yet',

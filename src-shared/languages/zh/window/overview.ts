@@ -11,6 +11,7 @@ export const overview: typeof en.overview = {
   moreMarks: (count, place) => `${place} 上还有 ${count} 项`,
   search: (findings) => `最近一次逐个调用有 ${findings} 项发现。`,
   checkup: {
+    outdated: '这份报告反映的是之前的状态',
     goneSince: (count) => `此后已消除 ${count} 个弱点。`,
     last: '最近一次体检',
     none: '还没有体检过',
