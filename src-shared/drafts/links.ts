@@ -141,7 +141,7 @@ class Caller {
     return addService(this.services, part ? (part.service ?? part.use) : ownerOf(variable) || `port_${port}`, {
       is: part ? { use: part.use } : { at },
       published: new Map([[port, port]]),
-      doubts: [part ? say.freshPart(part.use, at) : unlisted],
+      doubts: [part ? say.freshPart(at) : unlisted],
     })
   }
 }

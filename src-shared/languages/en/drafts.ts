@@ -110,8 +110,8 @@ export const drafts = {
       `It depends on ${service}, but no variable has that address. Pass \${${service}} to it, or faults can't reach that link.`,
     outside: (host: string) =>
       `It may call ${host}, which then gets real traffic during a run. To inject faults there, add a service with \`at\`.`,
-    freshPart: (part: string, address: string) =>
-      `Each run gets a fresh, empty ${part} server. Only if it needs your data, write \`at: ${address}\` instead.`,
+    freshPart: (address: string) =>
+      `Each run gets a fresh, empty server in place of the one at ${address}. To use yours, write \`at: ${address}\` instead.`,
     guessedProcess: (variable: string, address: string) =>
       `${variable} had ${address}, and now leads to this process, which is a guess. Check that, and that the process listens on PORT.`,
     maybeProcess: (address: string, processes: string[]) =>

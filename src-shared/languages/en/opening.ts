@@ -163,7 +163,7 @@ export const opening = {
     onLinks: (links: string[], advice: string) => `Look at the calls on ${listed(links)}. ${advice}`,
     fallback: 'If the requests can do without what was broken, give them a fallback.',
     delayedCalls: (limitMs: number) =>
-      `Make fewer of the delayed calls one after another, or give them a deadline below ${duration(limitMs)} and a fallback.`,
+      `Give the delayed calls a deadline below ${duration(limitMs)} and a fallback. If a request makes several in a row, make fewer.`,
     spare: 'Otherwise, add a spare that can take over.',
     died: (nodes: string[]) => `Find out from the log why ${listed(nodes)} died.`,
     heldButDied: (nodes: string[]) =>

@@ -231,7 +231,7 @@ export const results = {
       clean: 'Run “faultline clean”: the clean-up after this run was incomplete.',
       invalid: 'Remove the cause, then run the plan again with the same seed.',
       missed:
-        'If this result is acceptable, relax the expectation. If not, fix its cause: “Why?” in the report has the evidence.',
+        'Fix the cause: “Why?” in the report has the evidence. If this result is acceptable, relax the expectation.',
       errored: 'Correct the error above first. Otherwise the next run will probably end in the same way.',
       unfinished: 'Run the plan again to its end.',
       badBefore:

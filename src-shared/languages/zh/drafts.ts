@@ -100,8 +100,8 @@ export const drafts: typeof en.drafts = {
       `它依赖 ${service}，但没有变量包含该地址。请把 \${${service}} 传给它，否则故障无法作用于这条链路。`,
     outside: (host) =>
       `它可能会调用 ${host}，运行期间该主机会收到真实流量。要在那里注入故障，请用 \`at\` 添加一个服务。`,
-    freshPart: (part, address) =>
-      `每次运行都使用一个全新的空 ${part} 实例。只有需要你自己的数据时，才改写为 \`at: ${address}\`。`,
+    freshPart: (address) =>
+      `每次运行都用一个全新的空实例代替 ${address} 上的服务器。要使用你自己的，请改写为 \`at: ${address}\`。`,
     guessedProcess: (variable, address) =>
       `${variable} 原来是 ${address}，现在指向此进程，这是猜测的。请确认这一点，并确认此进程监听 PORT。`,
     maybeProcess: (address, processes) =>

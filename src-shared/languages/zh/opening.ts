@@ -148,7 +148,7 @@ export const opening: typeof en.opening = {
     onLinks: (links, advice) => `请检查 ${listed(links)} 上的调用。${advice}`,
     fallback: '如果请求可以不依赖出故障的部分，就给它们加上降级方案。',
     delayedCalls: (limitMs) =>
-      `请减少串行发出的受延迟调用，或给它们设置短于 ${duration(limitMs)} 的截止时间，并加上降级方案。`,
+      `请给受延迟的调用设置短于 ${duration(limitMs)} 的截止时间，并加上降级方案。如果一个请求连续发出多个这样的调用，请减少它们。`,
     spare: '否则，请增加一个可以接替的备用实例。',
     died: (nodes) => `请从日志中查明 ${listed(nodes)} 崩溃的原因。`,
     heldButDied: (nodes) =>

@@ -229,7 +229,7 @@ export const results: typeof en.results = {
     actions: {
       clean: '运行后的清理没有做完，请执行“faultline clean”。',
       invalid: '排除干扰后，用同一个种子重跑计划。',
-      missed: '如果这个结果可以接受，请放宽期望；否则请消除其原因，证据见报告中的“为什么？”。',
+      missed: '请消除其原因，证据见报告中的“为什么？”。如果这个结果可以接受，请放宽期望。',
       errored: '请先解决上面的错误，否则下一次运行多半也会这样结束。',
       unfinished: '把计划完整地再跑一遍。',
       badBefore: '查清故障注入前服务为什么不正常，或者修正 SLO，再重跑计划。',

@@ -8,7 +8,7 @@ import { type Chart, comparedLooks, type Points, rateAxis, type Series } from '.
 const say = texts.impact.links
 
 /** Writes a link as one word, for sentences and charts. `->` could break at the end of a line. */
-export const linkTitle = (link: string): string => link.replace('->', '→')
+export const linkTitle = (link: string): string => link.replaceAll('->', '→')
 
 /** Returns the name of a link's series, with the requests that it is divided by unless these are all. */
 export const seriesName = ({ link, used_by: usedBy }: LinkSeries): string =>

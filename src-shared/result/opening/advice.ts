@@ -148,12 +148,12 @@ function forOutage(
   return forLinks(main, haveWaited) ?? forDelay(main, timeline.timeLimitMs)
 }
 
-/** Returns the remedy for requests that were late because their services sat out a delay on the calls between them. */
+/** Returns the remedy for requests that were late because their services waited for a delay on the calls between them. */
 function forDelay({ delay, record, links, requests }: FaultFacts, limitMs: number | undefined): Message | undefined {
   const isOnUsers = record?.parameters.some(({ name, value }) => name === 'path' && value === 'client')
-  const isSatOut = links.length > 0 && links.every(({ period }) => period.given_up === 0)
+  const isAwaited = links.length > 0 && links.every(({ period }) => period.given_up === 0)
   const areLate = requests.some(({ error }) => error?.error === LATE)
-  return delay && limitMs && !isOnUsers && isSatOut && areLate ? say.delayedCalls(limitMs) : undefined
+  return delay && limitMs && !isOnUsers && isAwaited && areLate ? say.delayedCalls(limitMs) : undefined
 }
 
 /** Whether a request was bad because its user had to wait. */

@@ -6,7 +6,7 @@ import { type Metric, metricNames } from '../../plan/expectations/metrics'
 import type { ExpectationResult, Report } from '../../run/report'
 import { linkTitle } from '../charts/link-charts'
 import { observedValue } from '../outcome'
-import { faultInSentence, periodOf } from '../words/fault-name'
+import { faultInSentence, relationToFault } from '../words/fault-name'
 import { spaced } from '../words/numbers'
 
 const say = message.opening.expectations
@@ -22,7 +22,7 @@ export function plainName(
   { metric, fault, during, phase, op, group, slo, check, link }: Scoped,
   faultName: Text = say.theFault,
 ): Message {
-  const time = periodOf({ metric, during })
+  const time = relationToFault({ metric, during })
   const scope = [
     check ?? slo,
     link && about.link(linkTitle(link)),

@@ -48,7 +48,7 @@ export const nameAndOtherTargets = (fault: NamedFault): [name: Message, rest: st
 ]
 
 /** Returns the words that relate a figure to its fault, as their key in `opening.expectations`. */
-export const periodOf = ({ metric, during }: { metric: string; during?: string | null | undefined }) =>
+export const relationToFault = ({ metric, during }: { metric: string; during?: string | null | undefined }) =>
   metric === 'recovery.from_heal' ? 'afterEnd' : during === 'fault' ? 'during' : 'after'
 
 const tenthsOf = ({ effective_ms: ms }: NamedFault): number | null => (ms == null ? null : Math.round(ms / 100) * 100)

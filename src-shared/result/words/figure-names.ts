@@ -3,7 +3,7 @@ import { texts } from '../../languages'
 import type { Metric } from '../../plan/expectations/metrics'
 import type { PlannedFault } from '../../plan/faults/planned'
 import type { Spread } from '../../run/studies/run-comparison'
-import { faultText, periodOf } from './fault-name'
+import { faultText, relationToFault } from './fault-name'
 import { duration } from './numbers'
 
 const say = texts.comparisonAnswers
@@ -17,7 +17,7 @@ type Scoped = Pick<Spread, 'metric'> & { [Key in Scope]?: Spread[Key] | null }
 export function figureName(figure: Scoped, faults: readonly PlannedFault[] = []): string {
   const { metric, fault, phase, op, group, slo, check, link } = figure
   const { scope } = say
-  const time = periodOf(figure)
+  const time = relationToFault(figure)
   return say.figure(names[metric as Metric] ?? metric, [
     ...[check, slo].flatMap((name) => (name ? scope.named(name) : [])),
     ...(link ? [scope.link(link.replace('->', ' → '))] : []),

@@ -20,7 +20,7 @@ const forOrders = (course: (ms: number) => Course | undefined, more: Shop = {}):
 const exit = (node: string, ms: number, expected: boolean, more = {}): RunEvent => ({
   ...{ kind: 'node-exited', atNs: atNs(ms), node, pid: 1, code: 1, signal: null, expected, ...more },
 })
-const NO_REMEDY = /^If this result is acceptable, relax the expectation/
+const NO_REMEDY = /^Fix the cause: “Why\?”/
 
 describe('for failed requests', () => {
   it('no timeout is advised to a caller that gives up too soon', () => {
@@ -79,7 +79,7 @@ describe('for late requests', () => {
   it('the account and the remedy name the limit', () => {
     const model = delayed(twoInARow)
     expect(String(accountOf(model))).toContain('all 80 order requests took longer than the limit of 500 ms')
-    expect(advice(model)).toMatch(/^Make fewer of the delayed calls one after another, .* below 500 ms/)
+    expect(advice(model)).toMatch(/^Give the delayed calls a deadline below 500 ms/)
   })
 
   it('a result without a stored limit names none', () => {
