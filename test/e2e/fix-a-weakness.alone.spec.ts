@@ -76,7 +76,7 @@ test('a missing timeout is found, fixed in the code, seen to be gone, and gets a
   await page.getByRole('button', { name: /^← / }).click()
   await expect(weaknessIn('Gone')).toBeVisible()
   await map.getByRole('button', { name: 'Open report' }).click()
-  await expect(page.getByText('Since then, 1 weakness has gone.')).toBeVisible()
+  await expect(page.getByText('Since this check-up, 1 weakness has gone.')).toBeVisible()
   await page.getByRole('button', { name: /^← / }).click()
   await saveInto(app, saved)
   await button('Save report').click()

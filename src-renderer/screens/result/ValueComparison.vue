@@ -15,7 +15,7 @@ import { loadable } from '../../stores/engine'
 import { live } from '../../stores/live'
 import { navigation } from '../../stores/navigation'
 
-/** With `link`, the form is about that link only, and has no frame. The slot `remedy` follows a refusal. */
+/** With `link`, the form is about that link only, and has no frame. The slot `remedy` follows the remedy of a refusal. */
 const props = defineProps<{ run: string; timeouts: Timeouts; link?: string }>()
 const say = texts.timeoutValues.form
 
@@ -131,7 +131,7 @@ async function start(): Promise<void> {
       </div>
       <p class="soft" aria-live="polite">{{ grammar.sentences(explanation) }}</p>
     </form>
-    <slot v-if="refusal" name="remedy" />
+    <slot v-if="refusal?.remedy" name="remedy" />
   </component>
 </template>
 

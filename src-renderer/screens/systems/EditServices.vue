@@ -34,6 +34,7 @@ const servers = ref<{ name: string; use: string }[]>([])
 
 const all = computed(() => (ownSystems.valid ? servicesAndSteps(ownSystems.valid) : []))
 const editable = computed(() => all.value.filter(({ part, canned }) => part === null && !canned))
+const isOffered = computed(() => editable.value.some(({ name }) => name === (props.first ?? name)))
 const service = computed(() => editable.value.find(({ name }) => name === chosen.value))
 const form = computed(() => forms.value[chosen.value]!)
 const keys = computed(() => FORM_KEYS.filter((key) => form.value[key] !== null && takes(service.value!, key)))
@@ -94,7 +95,7 @@ function save(): void {
 </script>
 
 <template>
-  <button v-if="editable.length > 0" type="button" class="action" :disabled="!ownSystems.isValid" @click="open">
+  <button v-if="isOffered" type="button" class="action" :disabled="!ownSystems.isValid" @click="open">
     {{ say.open }}
   </button>
   <DialogBox v-model:open="isOpen" is-wide :title="say.title" :hint="say.hint">

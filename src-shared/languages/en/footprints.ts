@@ -136,7 +136,7 @@ export const footprints = {
     failedButDone: (answer: string, second: string) =>
       `The user got ${answer} although the work was done, and then ${second} for the same request.`,
     alwaysTwice:
-      'Any repeat does that, also without a fault. If that does no harm, or no client ever repeats this request, accept it, or write byRepeat: true under intended in the description.',
+      'Any repeat does that, also without a fault. If that does no harm, or no client ever repeats this request, accept it, or add { byRepeat: true, because: … } to the request’s list intended.',
     stillLacking: (watchedMs: number, effects: readonly string[]) =>
       `After ${duration(watchedMs)}, ${listed(effects)}.`,
     half: (answer: string, present: readonly string[], absent: readonly string[]) =>

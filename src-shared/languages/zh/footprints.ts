@@ -110,7 +110,7 @@ export const footprints: typeof en.footprints = {
     doubled: (effects) => `最终 ${effects.join('，')}。`,
     failedButDone: (answer, second) => `操作已经完成，用户得到的结果却是${answer}；重发同一请求后是${second}。`,
     alwaysTwice:
-      '即使没有故障，重发请求也会如此。如果这没有害处，或者客户端从不重发这个请求，可以接受它，或在系统描述的 intended 下写 byRepeat: true。',
+      '即使没有故障，重发请求也会如此。如果这没有害处，或者客户端从不重发这个请求，可以接受它，或在该请求的 intended 列表中加入 { byRepeat: true, because: … }。',
     stillLacking: (watchedMs, effects) => `等待 ${duration(watchedMs)} 后，${effects.join('，')}。`,
     half: (answer, present, absent) =>
       `用户得到的结果是${answer}。此时 ${present.join('，')}${absent.length === 0 ? '' : `，但 ${absent.join('，')}`}。`,

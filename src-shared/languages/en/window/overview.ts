@@ -16,7 +16,7 @@ export const overview = {
   search: (findings: number) => `The last run of call by call has ${plural(findings, 'finding')}.`,
   checkup: {
     outdated: 'This report shows an earlier state',
-    goneSince: (count: number) => `Since then, ${plural(count, 'weakness has', 'weaknesses have')} gone.`,
+    goneSince: (count: number) => `Since this check-up, ${plural(count, 'weakness has', 'weaknesses have')} gone.`,
     last: 'Last check-up',
     none: 'No check-up yet',
     what: 'A check-up tries what usually goes wrong. Its findings appear on the map, and each link gets its timeout.',

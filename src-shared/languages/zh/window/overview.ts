@@ -12,7 +12,7 @@ export const overview: typeof en.overview = {
   search: (findings) => `最近一次逐个调用有 ${findings} 项发现。`,
   checkup: {
     outdated: '这份报告反映的是之前的状态',
-    goneSince: (count) => `此后已消除 ${count} 个弱点。`,
+    goneSince: (count) => `这次体检之后已消除 ${count} 个弱点。`,
     last: '最近一次体检',
     none: '还没有体检过',
     what: '体检会逐一尝试常见故障。发现的弱点会出现在图上，每条链路也会标出超时。',
