@@ -93,7 +93,7 @@ test('a Procfile becomes a tried description, a plan and a result, and starts a 
   await shoot(page, 'own-result')
   await page.locator('[data-id="expectations"] > summary').click()
   const orders = page.locator('[data-table="expectations"] tbody tr').filter({ hasText: 'post_orders' })
-  for (const fault of ['payments-hangs', 'payments-503'])
+  for (const fault of ['the partition on orders→payments', 'the HTTP error on orders→payments'])
     await expect(orders.filter({ hasText: fault })).toContainText('not met')
 
   await page.getByRole('button', { name: 'Home' }).click()
