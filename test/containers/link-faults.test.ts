@@ -54,7 +54,7 @@ beforeAll(async () => {
   const running = sandbox.start(['run', sandbox.file('plan.yaml', PLAN), '--json', '--trust'])
   await until(
     'the fault names',
-    () => /unresolvable|\bnames\b/.test(running.stderr()) || running.child.exitCode !== null,
+    () => running.stderr().includes('DNS failure') || running.child.exitCode !== null,
     150_000,
   )
   if (running.child.exitCode === null) await stallAmbassador('front') // no container calls it
