@@ -12,6 +12,7 @@ const emit = defineEmits<{ edit: [] }>()
 const SHOWN_MAX = 6
 const say = texts.intent
 const expectations = computed(() => planner.valid?.plan.expect ?? [])
+const faults = computed(() => (planner.valid ? plannedFaultsOf(planner.valid.plan) : []))
 const shown = computed(() =>
   expectations.value
     .slice(0, SHOWN_MAX)
@@ -19,10 +20,7 @@ const shown = computed(() =>
       const scope = Object.entries({ slo, check, fault, during, phase, op, group, link }).filter(
         ([, value]) => value !== null,
       )
-      return {
-        name: expectationLabel({ metric, ...Object.fromEntries(scope) }, plannedFaultsOf(planner.valid!.plan)),
-        is,
-      }
+      return { name: expectationLabel({ metric, ...Object.fromEntries(scope) }, faults.value), is }
     }),
 )
 </script>
