@@ -8,6 +8,7 @@ import { callGraphOf } from '@shared/result/maps/call-graph'
 import { blindSpotsField } from '@shared/run/blind-spots'
 import { isUsable } from '@shared/run/evidence'
 import type { StudyHeader } from '@shared/run/studies/study'
+import { timeLimitOf } from '@shared/run/figures/slo'
 import { promisesOf } from './base-plan'
 import { blindSpotsIn } from './blind-spots'
 import { resultOfSearch } from './call-by-call'
@@ -133,7 +134,7 @@ function promisesIn(control: RowProgress, basis: RowsProgress['basis']): Checkup
   return {
     keeps_writes: expects('lost_writes'),
     fresh_reads: expects('linearizable'),
-    within_ms: basis.plan.slos[0]?.good.withinMs ?? withinMs,
+    within_ms: timeLimitOf(basis.plan) ?? withinMs,
     outage_ms: outageMs,
     ...(has(basis.plan, 'services') && { waits_ms: waitsMs }),
     ...(checks.length > 0 && { checks }),

@@ -12,6 +12,7 @@ import type { Fidelity, FidelityGate } from '@shared/run/figures/fidelity'
 import { mergeHistograms } from '@shared/stats/histogram'
 import { ascending, quantile } from '@shared/stats/quantiles'
 import type { GateName } from '@shared/vocabulary/runs'
+import { timeLimitOf } from '@shared/run/figures/slo'
 import { lengthMs } from './intervals'
 import { requestsIn } from './requests'
 import type { TimedLabSample, TimedRun } from './timed-run'
@@ -36,7 +37,7 @@ interface JudgedFidelity {
 }
 
 export function judgeFidelity(run: TimedRun, plan: Plan): JudgedFidelity {
-  const withinMs = plan.slos[0]?.good.withinMs ?? 0
+  const withinMs = timeLimitOf(plan) ?? 0
   const lagLimitMs = Math.max(SEND_LAG_FLOOR_MS, SEND_LAG_SLO_SHARE * withinMs)
   // A cold system can take all processors. If it became steady after that, the stalls have disturbed nothing.
   const isSteady = run.events.some((event) => event.kind === 'warmed-up' && event.warmUp.end === 'steady')

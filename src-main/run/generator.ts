@@ -10,6 +10,7 @@ import type { LongWait } from '@shared/run/figures/impact'
 import type { ComparedAnswers } from '@shared/run/records/answers'
 import type { RunEvent } from '@shared/run/records/event'
 import type { LoadChange } from '@shared/plan/load/load-change'
+import { timeLimitOf } from '@shared/run/figures/slo'
 import { newRunValue } from '../load/named/requests'
 import { WORKLOAD_CONFIG_ENV, type WorkloadConfig, type WorkloadReport } from '../load/protocol'
 import type { Lab } from '../lab/lab'
@@ -63,7 +64,7 @@ export function generatorConfig(
     seed,
     groups: loads.map((load) => ({ load, clientPrefix: clientPrefix(load.name, plan), nodes: nodesOf(load.name) })),
     originNs,
-    goodWithinMs: slos[0]?.good.withinMs ?? null,
+    goodWithinMs: timeLimitOf({ slos }) ?? null,
     durationMs: longestDurationMs(plan),
   }
 }

@@ -3,6 +3,7 @@ import type { Plan } from '@shared/plan/plan'
 import { badShareOf, type Trouble } from '@shared/run/records/warm-up'
 import { median } from '@shared/stats/quantiles'
 import { differenceOf } from '@shared/stats/ranks'
+import { timeLimitOf } from '@shared/run/figures/slo'
 import { errorOf, isFailed, isOk, type Request } from '../judge/requests'
 
 /** A settled request. */
@@ -33,7 +34,7 @@ export function troublesIn(answers: readonly SteadinessSample[], plan: Plan, rat
         requests: own.length,
         failed: bad.filter(isFailed).length,
         late: bad.filter(isOk).length,
-        within_ms: plan.slos[0]?.good.withinMs ?? null,
+        within_ms: timeLimitOf(plan) ?? null,
         error: errors[0]?.[0] ?? null,
       },
     ]

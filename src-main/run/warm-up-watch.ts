@@ -14,7 +14,7 @@ import { message } from '@shared/languages/message'
 import type { Message } from '@shared/languages/text'
 import type { Plan } from '@shared/plan/plan'
 import { troubleText } from '@shared/result/words/warm-up'
-import { objectiveOf } from '@shared/run/figures/slo'
+import { objectiveOf, timeLimitOf } from '@shared/run/figures/slo'
 import { badShareOf, type Overload, totalPerS, type Trouble, type WarmUp } from '@shared/run/records/warm-up'
 import { goodOf, isOk, requestReader } from '../judge/requests'
 import type { Batch } from './generator'
@@ -161,7 +161,7 @@ export class WarmUpWatch {
   private isSteady(atMs: number, settledMs: number, late: number): boolean {
     const { trial, plan } = this
     // A request that is older than its time limit and still in flight counts in `late`.
-    const toMs = Math.max(settledMs, atMs - (plan.slos[0]?.good.withinMs ?? Infinity))
+    const toMs = Math.max(settledMs, atMs - (timeLimitOf(plan) ?? Infinity))
     const lengthMs = Math.min(STRETCH_MS_MAX, Math.max(STRETCH_MS_MIN, atMs / 3))
     const answers = this.lastOf(trial, toMs, lengthMs)
     const [trouble] = troublesIn(answers, plan, this.rateOf(trial))

@@ -1,6 +1,7 @@
 /** Bounds what the lab's own delays can have done to a drill. They make requests fail, but make no bad one good. */
 import type { Plan } from '@shared/plan/plan'
 import type { Fidelity } from '@shared/run/figures/fidelity'
+import { timeLimitOf } from '@shared/run/figures/slo'
 import { stallsOf } from '../fidelity'
 import type { Request } from '../requests'
 import type { TimedRun } from '../timed-run'
@@ -14,7 +15,7 @@ const SAMPLE_MS = 1_000
  */
 export function disturbedBy(run: TimedRun, plan: Plan, { gates }: Fidelity): (request: Request) => boolean {
   const lag = gates.find(({ gate, passed }) => gate === 'send_lag' && !passed)
-  const withinMs = plan.slos[0]?.good.withinMs ?? Infinity
+  const withinMs = timeLimitOf(plan) ?? Infinity
   const stalls = stallsOf(run)
   return ({ dueMs, settledMs, sendLagMs }) =>
     sendLagMs > (lag?.limit ?? Infinity) ||

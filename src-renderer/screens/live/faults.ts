@@ -2,6 +2,7 @@
 import type { LiveFrame } from '@shared/run/live'
 import { translated } from '@shared/languages/translated'
 import { linkTitle } from '@shared/result/charts/link-charts'
+import { linkName } from '@shared/vocabulary/links'
 import { t } from '../../i18n'
 
 type Fault = LiveFrame['faults'][number]
@@ -74,7 +75,7 @@ export function targetText({ at, targets }: Fault): string {
     return `${there!.from}↔${there!.to}`
   const names =
     at.links.length > 0 && at.links.length <= NAMED_LINKS_MAX
-      ? at.links.map(({ from, to }) => `${from}->${to}`)
+      ? at.links.map(({ from, to }) => linkName(from, to))
       : targets
   return names.map(linkTitle).join(', ')
 }

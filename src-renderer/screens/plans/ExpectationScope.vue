@@ -9,6 +9,7 @@ import { type Scope, scopeAt, scopesOf, setScope } from '@shared/plan/editing/sc
 import { metrics } from '@shared/plan/expectations/metrics'
 import type { Metric } from '@shared/plan/plan'
 import { duration } from '@shared/result/words/numbers'
+import { timeLimitOf } from '@shared/run/figures/slo'
 import { t } from '../../i18n'
 import { planner } from '../../stores/planner'
 
@@ -46,7 +47,7 @@ function scopeLabel(one: Scope): string {
 
 /** The first objective decides which requests are good. */
 const good = computed(() => {
-  const withinMs = planner.valid?.plan.slos[0]?.good.withinMs ?? null
+  const withinMs = (planner.valid && timeLimitOf(planner.valid.plan)) ?? null
   return meaning.value?.isAboutGood && withinMs !== null ? t.plans.good(duration(withinMs)) : ''
 })
 </script>

@@ -22,6 +22,7 @@ import {
   toned,
 } from '../document'
 import { duration, moment, PERCENT } from '../words/numbers'
+import { linkTitle } from '../charts/link-charts'
 
 type Advice = (finding: DiagnosisFinding) => string[]
 
@@ -141,9 +142,9 @@ const evidenceList = (evidence: readonly Evidence[]): Block =>
 
 /** "slowest fsync of n3: 59.4 ms, baseline 2 ms" */
 export function evidenceText({ what, value, usual, unit }: Evidence): string {
-  if (value === null) return arrows(translated(what))
+  if (value === null) return linkTitle(translated(what))
   return texts.grammar.labelled(
-    arrows(translated(what)),
+    linkTitle(translated(what)),
     `${figure(value, unit)}${usual === null ? '' : words.diagnosis.baseline(figure(usual, unit))}`,
   )
 }
@@ -155,9 +156,6 @@ function figure(value: number, unit: Evidence['unit']): string {
   return number + (unit === '%' ? PERCENT : unit)
 }
 
-/** Replaces `->`, at which a line could break. */
-const arrows = (text: string): string => text.replaceAll('->', '→')
-
 const PLACES_MAX = 4
 
 /** Lists the affected nodes and links. Of a long list it names the first ones and the number of the others. */
@@ -167,7 +165,7 @@ export function placeText({ nodes, links, detail }: Pick<DiagnosisFinding, 'node
     places.length > PLACES_MAX
       ? words.diagnosis.more(places.slice(0, PLACES_MAX - 1), places.length - PLACES_MAX + 1)
       : texts.grammar.series(places)
-  return arrows(detail && named ? texts.grammar.labelled(translated(detail), named) : translated(detail ?? named))
+  return linkTitle(detail && named ? texts.grammar.labelled(translated(detail), named) : translated(detail ?? named))
 }
 
 function compared(truth: readonly TruthRow[]): Table {

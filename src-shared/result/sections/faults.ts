@@ -27,6 +27,7 @@ import { logLines } from '../words/events'
 import { count, duration, moment, NONE } from '../words/numbers'
 import { faultText } from '../words/fault-name'
 import { sizeText } from '../words/size'
+import { linkTitle } from '../charts/link-charts'
 
 const say = words.faults
 
@@ -87,7 +88,7 @@ function recoveryTable(report: Report): Table {
 
 /** `->` could break at the end of a line. */
 const targetsText = (targets: readonly string[]): string | null =>
-  targets.length === 0 ? null : targets.join(', ').replaceAll('->', '→')
+  targets.length === 0 ? null : linkTitle(targets.join(', '))
 
 function impact(fault: FaultResult, report: Report): Cell {
   const { kind } = recoveryOf(fault)

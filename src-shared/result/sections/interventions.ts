@@ -5,6 +5,7 @@ import { closingsOf } from '../../run/figures/interventions'
 import type { Report } from '../../run/report'
 import { type Block, paragraph, warning } from '../document'
 import { faultTextInSentence } from '../words/fault-name'
+import { linkTitle } from '../charts/link-charts'
 
 const say = texts.interventions
 
@@ -20,7 +21,7 @@ export function interventionBlocks(report: Report): Block[] {
   })
   const { lab_failovers: failovers = [] } = report
   const [faults, links] = (['fault', 'link'] as const).map((key) => [
-    ...new Set(failovers.map((one) => one[key].replace('->', '→'))),
+    ...new Set(failovers.map((one) => linkTitle(one[key]))),
   ])
   return [
     ...(failovers.length > 0 ? [warning(texts.containerLinks.replicas.failedOver(faults!.map(named), links!))] : []),
